@@ -1,6 +1,10 @@
+import { routedPeople } from "@/lib/core/channels/queries"
+import { hasOpenChannel } from "@/lib/core/channels/rules"
 import type { Writing } from "@/lib/core/contracts/change"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -62,4 +66,23 @@ export async function tellAdmitted({ tx, event, now }: Writing, to: readonly str
     return { title: t("told.placedTitle"), body: "", lines: [line], short: { kind: "notice", gist: line } }
   }
   await tellPeople(tx, event, { key: `place:${newId()}`, to, words }, now)
+}
+
+/** Confirms the no to the whole event that somebody has given on their own link, if it is among these answers and a message can reach them. */
+export async function confirmDecline(
+  { tx, event, now }: Writing,
+  id: string,
+  presenceIds: readonly string[],
+): Promise<void> {
+  const own = { participationId: id, ...WHOLE_EVENT, noticeId: null, waitingSince: null }
+  const where = { ...own, id: { in: [...presenceIds] }, answer: "LEAVE" as const }
+  if (!hasGuestList(event) || (await tx.presence.count({ where })) === 0) return
+  const { open, people } = await routedPeople(tx, event.id, [id])
+  if (!people.some(({ route }) => hasOpenChannel(open, route))) return
+  const words = (locale: Locale): ToldWords => {
+    const t = wordsFor(locale, "guestList")
+    const line = t("told.declined", { title: event.title })
+    return { title: t("told.declinedTitle"), body: "", lines: [line], short: { kind: "notice", gist: line } }
+  }
+  await tellPeople(tx, event, { key: `place:${newId()}`, to: [id], words }, now)
 }

@@ -1,17 +1,20 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { loadEventVenue } from "@/lib/core/events/queries/venue"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Ask } from "@/lib/core/imports/rules/judge"
-import { KEYS, type Preview } from "@/lib/core/imports/schema/preview"
+import { notesWithoutRead } from "@/lib/core/imports/rules/kept-note"
+import { KEEP, KEYS, type Preview } from "@/lib/core/imports/schema/preview"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { canEditVenues } from "@/lib/core/venues/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
+import { listing } from "@/lib/kernel/file-note"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, type Tx } from "@/lib/platform/db"
+import { isCapacityHeading } from "../rules/capacity"
 import { programmeImporter } from "../rules/exchange/judge"
 import { UNNAMED_VENUE } from "../rules/exchange/match-rooms"
 import type { ProgrammePlan } from "../rules/exchange/plan-programme"
@@ -85,7 +88,24 @@ export async function plannedSchedule(
     fileName: file.name,
   }
   const judge = (rows: readonly ScheduleRow[], ask: Ask) => judgeSchedule(rows, ask, context, situation)
-  return planImport(tx, { list: SCHEDULE, context: sheets, judge }, input)
+  const planned = await planImport(tx, { list: SCHEDULE, context: sheets, judge }, input)
+  return planned.ok && hasGuestList(event)
+    ? accept({ ...planned.value, preview: withCapacityNote(planned.value.preview) })
+    : planned
+}
+
+/** A column of capacities is said to be the limit, and not merely kept. */
+function withCapacityNote(preview: Preview): Preview {
+  const limits = preview.tables
+    .flatMap(({ columns }) => columns)
+    .filter(({ use, heading }) => use === KEEP && isCapacityHeading(heading))
+    .map(({ heading }) => heading)
+  if (limits.length === 0) return preview
+  const notes = [
+    ...notesWithoutRead(preview, isCapacityHeading),
+    ...listing("schedule_capacity", [...new Set(limits)], "columns"),
+  ]
+  return { ...preview, notes }
 }
 
 /** What importing a file would do. Refusals: no_such_event, not_allowed, and as `plannedSchedule`. */

@@ -1,12 +1,10 @@
 import type { Tx } from "@/lib/platform/db"
+import { isCapacityHeading } from "../rules/capacity"
 import type { MeetingPlan } from "../schema"
-
-const CAPACITY =
-  /^(?:capacity|limit|places|max(?:imum)?\.?(?: (?:attendees|participants|places))?|限额|名额|人数上限|限报人数)$/i
 
 /** The number in a programme's column of capacities, or null. */
 function placesIn(meeting?: MeetingPlan): number | null {
-  const text = meeting?.keptColumns?.find(({ heading }) => CAPACITY.test(heading))?.text ?? ""
+  const text = meeting?.keptColumns?.find(({ heading }) => isCapacityHeading(heading))?.text ?? ""
   return /^\d{1,5} ?人?$/.test(text) ? Number.parseInt(text, 10) : null
 }
 

@@ -1,5 +1,5 @@
 import type { Reporting } from "@/lib/core/contracts/change"
-import { tellAboutPlaces } from "@/lib/core/guest-list/store/tell"
+import { confirmDecline, tellAboutPlaces } from "@/lib/core/guest-list/store/tell"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { fillInSeatsOf } from "@/lib/seating/store/seat-everybody"
 import { rewriteOwnSchedules } from "@/lib/session/itineraries/store/follow-answers"
@@ -43,4 +43,12 @@ export async function tellReturned(reporting: Reporting, participationIds: reado
     const writing = await writingIn(reporting, eventId)
     if (writing) await tellAboutPlaces(writing, answerIds)
   }
+}
+
+/** An attendee who cancels on their own link gets that in writing. */
+export async function confirmOwnLeave(reporting: Reporting, presenceIds: readonly string[]): Promise<void> {
+  const { actor } = reporting
+  if (actor.kind !== "delegate") return
+  const writing = await writingIn(reporting, actor.eventId)
+  if (writing) await confirmDecline(writing, actor.participationId, presenceIds)
 }

@@ -22,7 +22,7 @@ import { type Places, peopleGo, peopleReturned } from "@/lib/workflows/late-chan
 import { findHeld, followUnpublished } from "@/lib/workflows/publishing/store/at-once"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import type { InEvent } from "../rules/changes"
-import { followAnswers, tellReturned } from "./answers"
+import { confirmOwnLeave, followAnswers, tellReturned } from "./answers"
 import type { Edited } from "./watch"
 
 /** What an edit takes away. The modules can only pass on or free what belongs to it while its rows exist. */
@@ -105,6 +105,7 @@ export function consequencesOf(reporting: Reporting, edited: Edited): Rest[] {
     ...each(edited.awayEnded, timeAwayEnded),
     ...each(edited.returns, cameBack),
     ...each(edited.leavesBegun, leaveBegan),
+    ...each(edited.leavesBegun.length > 0 ? [edited.leavesBegun] : [], confirmOwnLeave),
     ...each(edited.awayBegun, timeAwayBegan),
     ...each(edited.deaths, followDeath),
     ...each(regrouped, peopleRegrouped),

@@ -54,7 +54,7 @@ export function venueIn(text: string): { name: string; address: string } | undef
 }
 
 /** Notes that only repeat what the file or the user has stated. */
-const PLAIN_NOTES = ["venue_assumed", "venues_new", "columns_kept", "people_new_groups"]
+const PLAIN_NOTES = ["venue_assumed", "venues_new", "columns_kept", "schedule_capacity", "people_new_groups"]
 
 /** Whether an import only adds records, and has nothing to ask or to warn of. */
 export const raisesNoDoubt = ({ counts, others, questions, notes, tables }: Preview): boolean =>
