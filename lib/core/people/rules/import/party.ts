@@ -24,7 +24,10 @@ const SOMEBODY = /^(?:tb[acd]|(?:a |my )?(?:guest|partner|plus[ -]?one|wife|husb
 
 /** True for a name that only stands for somebody, such as "Guest TBC" or "Guest 2". */
 export const isStandInName = (name: string): boolean =>
-  name.split(/[\s()]{1,9}/).every((word, at) => SOMEBODY.test(word) || (at > 0 && /^\d{0,2}$/.test(word)))
+  name
+    .normalize("NFKC")
+    .split(/[\s().,]{1,9}/)
+    .every((word, at) => SOMEBODY.test(word) || (at > 0 && /^\d{0,2}$/.test(word)))
 
 /** The guests that a cell names, "" for each whose name is not known: "Tom Quill", "+2", "Yes". */
 export function readGuests(cell: string): string[] {

@@ -15,8 +15,8 @@ const keptUnder = ({ kept }: PersonRow, pattern: RegExp): string | undefined =>
   kept.find(({ heading }) => pattern.test(heading))?.text
 
 /** The places that a row asks for: in its name, or by a unit beside 待定 or beside no name. */
-function requestIn(row: PersonRow, mayBeBlank: boolean, units: readonly string[]): PlaceRequest | null {
-  const written = writtenIn(row, "name")
+function requestIn({ row, values }: Entry, mayBeBlank: boolean, units: readonly string[]): PlaceRequest | null {
+  const written = isStandInName(values.name) ? values.name : writtenIn(row, "name")
   const isMarked = row.line.problems?.some(({ code }) => code === "place_held") === true
   // Without an organisation, the place is held for the table that the row names.
   const unit = row.values.unit?.[0] || (isStandInName(written) && row.values.tableName) || ""
@@ -47,7 +47,7 @@ export function entriesWithPlaceholders(
   return entriesOf(rows, usual).flatMap((entry) => {
     const { row, values } = entry
     // Deputies are elected, so a blank name among them is an omission.
-    const request = requestIn(row, usual.assembly !== "congress" || values.category !== "DEPUTY", units)
+    const request = requestIn(entry, usual.assembly !== "congress" || values.category !== "DEPUTY", units)
     if (!request || entry.isAway) return [entry]
     // A cell with commas has given several entries, of which the first stands for the row.
     if (row.problems.some(({ code, field }) => code === "place_held" && field === null)) return []
