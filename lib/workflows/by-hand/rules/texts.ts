@@ -186,6 +186,9 @@ export function groupText(matter: Matter, t: Say, unitWords: UnitWords = { repor
   const asksOnlyForNames =
     open.some(({ news }) => news?.opening?.keepsAnswer) &&
     open.every((line) => line.words.answerBy === null || owesName(line))
+  const forNames = words.answerBy === null ? "" : askForNames(matter, unitWords, t)
+  // A group is asked for one thing. The call for names lacks only the deadline.
+  const deadline = words.answerBy ? t("text.deadline", { time: words.answerBy }) : ""
   const write = (): string =>
     joined([
       headOf(words, t),
@@ -193,8 +196,8 @@ export function groupText(matter: Matter, t: Say, unitWords: UnitWords = { repor
       ...(overviewFor(open)?.lines ?? []),
       content,
       paragraph ? t("text.attendees", { text: paragraph }) : nameAddressees(matter, shared, addressOf, t),
-      asksOnlyForNames ? "" : askFor(words, "group", t),
-      words.answerBy === null ? "" : askForNames(matter, unitWords, t),
+      forNames,
+      asksOnlyForNames ? "" : forNames ? deadline : askFor(words, "group", t),
       ...words.signature,
     ])
   return {

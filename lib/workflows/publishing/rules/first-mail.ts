@@ -173,7 +173,10 @@ export function roleLines(
       const chairs = meeting.chair.includes(id)
       const speaks = (!chairs && meeting.speak.includes(id)) || items.length > 0
       const call = meeting.calls && publishedCalls(meeting, plan.event.zone, locale).get(id)
-      const values = { title: meeting.title, time: dayAndTime(from, plan.event.zone, locale) }
+      const values = {
+        title: meeting.title,
+        time: dayAndTime(call ? new Date(call.startsAt) : from, plan.event.zone, locale),
+      }
       return [
         ...(call ? [withRemark(meeting.title, call.text, locale)] : []),
         ...(chairs

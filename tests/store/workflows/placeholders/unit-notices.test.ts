@@ -64,6 +64,7 @@ it.each([
   await announce()
   const text = await post(eventId)
   expect(text).toContain(`参加人员：\n${expected}\n`)
+  expect(text.match(/接龙/g)).toHaveLength(1)
   expect(text.match(/主要负责同志|李明华/g)).toHaveLength(2)
 })
 
