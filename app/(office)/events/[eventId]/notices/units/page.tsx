@@ -73,7 +73,8 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
     agents.find((agent) => agent.unit === name && agent.role === role)?.participationId ?? ""
   const runs = mayRunEvent(actor, pageData.membership)
   const paper = `/api/events/${eventId}/documents/receipt?unit=`
-  const columns = [...TALLY_COLUMNS, "along", "nights"] as const
+  const whole = unitTotals(pageData.members)
+  const columns = [...TALLY_COLUMNS, ...(["along", "nights"] as const).filter((column) => whole[column] > 0)]
   const rows = [...byUnit]
     .filter(([name, own]) => agentOf(name, "liaison") || own.some(({ units }) => units[0] === name))
     .map(([name, own]) => {
