@@ -203,7 +203,7 @@ export function MeetingForm({ start, choices, corrects }: Props) {
     void saving.submit()
   }
   const { preview } = hints
-  const [unmoved] = corrects ? findUnmovedTimes(start.form, form) : []
+  const unmoved = corrects ? findUnmovedTimes(start.form, form).join(" / ") : ""
   return (
     <form id="meeting-form" method="post" noValidate onSubmit={submit} className="grid gap-4">
       {wasPutBack ? (

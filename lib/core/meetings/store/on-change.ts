@@ -198,15 +198,13 @@ const remarks: Responder = {
   answer: async ({ moved, before }) => ({
     lines: moved
       .filter(({ id, from, cancelled }) => !cancelled && before.meetings.find((old) => old.id === id)?.from !== from)
-      .flatMap(({ id, title, note }) =>
-        fixedTimesIn(note)
-          .slice(0, 1)
-          .map((time) => ({
-            key: `remarks ${id}`,
-            tone: "warning" as const,
-            words: say((t) => t("onChange.remarks", { title, time })),
-          })),
-      ),
+      .map(({ id, title, note }) => ({ id, title, time: fixedTimesIn(note).join(" / ") }))
+      .filter(({ time }) => time !== "")
+      .map(({ id, title, time }) => ({
+        key: `remarks ${id}`,
+        tone: "warning" as const,
+        words: say((t) => t("onChange.remarks", { title, time })),
+      })),
   }),
 }
 
