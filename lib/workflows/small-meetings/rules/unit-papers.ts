@@ -47,6 +47,9 @@ const remarkText = (place: PlaceRow, words: UnitPaperWords, more = ""): string =
 
 const unnamedText = (place: PlaceRow, { t }: UnitPaperWords): string => (owesName(place) ? t("remark.unnamed") : "")
 
+/** A unit that sends apologies without a name excuses the person whom it was asked for. */
+const nameIn = ({ name, state, expectedName }: PlaceRow): string => name || (state === "leave" ? expectedName : "")
+
 const attendeeList: MakeBlocks = (places, words) => {
   const { t } = words
   return [
@@ -63,7 +66,7 @@ const attendeeList: MakeBlocks = (places, words) => {
       places.map((place, at) => [
         at + 1,
         place.unit,
-        place.name,
+        nameIn(place),
         postText(place),
         remarkText(place, words, unnamedText(place, words)),
       ]),
@@ -90,7 +93,7 @@ const signInSheet: MakeBlocks = (places, words) => {
       places.map((place, at) => [
         at + 1,
         place.unit,
-        place.name,
+        nameIn(place),
         postText(place),
         ...(hasSeats ? [place.seat ? seatWords({ t: documents }, place.seat) : ""] : []),
         "",

@@ -40,3 +40,12 @@ it.each(unitPaperInput.shape.paper.options)("keeps long English names inside the
   expect(pages[0].boxes.map(({ text }) => text).join(" ")).toContain("Featherstonehaugh")
   expect(pages.flatMap(collisions)).toEqual([])
 })
+
+it.each(unitPaperInput.shape.paper.options)(
+  "names the head of a unit that sent apologies without a name: %s",
+  (kind) => {
+    const words = { t: wordsFor("en", "unitPapers"), documents: wordsFor("en", "documents"), locale: "en" } as const
+    const excused = { ...places[4], name: "", expectedName: "Ida Moss" }
+    expect(JSON.stringify(unitPaper(kind, { title: "Forum", subtitle: "" }, [excused], words))).toContain("Ida Moss")
+  },
+)
