@@ -40,6 +40,8 @@ export type Absence = {
   readonly covers: (occasion: Occasion) => boolean
   /** Everybody else who is not away then: the substitute first, then the others by rank. */
   readonly others: (occasion: Occasion) => Participant[]
+  /** Everybody else who is at no other session then, also those who are listed for other days. */
+  readonly freeAt?: (session: MeetingPlan) => Participant[]
 }
 
 /** Somebody is called otherwise. Both have the same id. */

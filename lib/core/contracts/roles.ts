@@ -24,6 +24,7 @@ import {
   type Writing,
 } from "./change"
 import { kindsOf } from "./change-kinds"
+import { keptPassings } from "./kept-passings"
 import { wordsOf } from "./words"
 
 /** Something that the absent person holds and somebody else can take over. */
@@ -74,19 +75,6 @@ type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> &
     /** The meetings as they will be, for roles that are part of them. */
     readonly recast?: (change: Change, passings: readonly Passing[]) => Answer["recast"]
   }
-
-const person = z.object({ id: z.string(), name: z.string() })
-/** As records of changes store it: only add to it, with defaults. */
-const keptPassings = z.array(
-  z.object({
-    key: z.string(),
-    name: z.record(z.string(), z.string()),
-    meetingId: z.string().optional(),
-    from: person,
-    to: person.nullable(),
-    memo: z.unknown().optional(),
-  }),
-)
 
 /** As many successors as a list offers. More are searched. */
 const LISTED = 12

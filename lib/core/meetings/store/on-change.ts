@@ -7,7 +7,6 @@ import type { Participant } from "@/lib/core/people/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { accept } from "@/lib/kernel/outcome"
-import { findFreePeople } from "../rules/free-people"
 import {
   holdsRole,
   mentions,
@@ -51,7 +50,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
     (item) => item.role === role && item.moderator && item.participationId === person.id,
   )
   const coming = absence.others(meeting).filter((other) => isOpen || other === substitute || there.has(other.id))
-  const elsewhere = isConference(event) ? findFreePeople(meeting, after).filter(({ id }) => id !== person.id) : []
+  const elsewhere = (isConference(event) && absence.freeAt?.(meeting)) || []
   const free = [...new Set([...coming, ...elsewhere])].filter(
     ({ id }) => !named.includes(id) && (role === "CHAIR" || !chairs.has(id)),
   )

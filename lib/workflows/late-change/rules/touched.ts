@@ -6,6 +6,7 @@ import type { RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
+import { findFreePeople } from "@/lib/core/presence/rules/free-people"
 import { isHere } from "@/lib/core/presence/rules/is-here"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { type PresenceScope, scopeCovers } from "@/lib/core/presence/rules/scope"
@@ -66,6 +67,7 @@ export function absenceOf(
     scope,
     substitute,
     covers: (occasion) => scopeCovers(scope, timeOfOccasion(occasion)),
+    freeAt: (session) => findFreePeople(session, after).filter(({ id }) => id !== person.id),
     others(occasion) {
       const when = timeOfOccasion(occasion)
       return [...(substitute ? [substitute] : []), ...regulars.filter(({ id }) => isHere(after.presence, id, when))]
