@@ -8,36 +8,38 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Occasion, publishedOccasion } from "../rules/as-published"
-import { isAcceptedMove, meetingOfCard, netCardMoves, type TaskCardMove } from "../rules/card-moves"
+import { isAcceptedMove, isPublishedMove, meetingOfCard, netCardMoves, type TaskCardMove } from "../rules/card-moves"
 import type { TaskRecord } from "../schema"
 import { loadCardTaskSteps } from "./card-moves"
 
 /** One card. `name` is null for somebody who is no longer on the list, and a seat is null if the hall does not have it. */
 export type CardStep = {
   readonly key: string
-  readonly kind: "move" | "make" | "remove" | "reprint"
+  readonly kind: "move" | "make" | "putBack" | "remove" | "reprint"
   readonly name: string | null
   readonly from: SeatName | null
   readonly to: SeatName | null
-  /** The card's last seat is not the published one: its change waits for review, or was sent back. */
+  /** Its change waits for review, or was sent back. */
   readonly isUnpublished: boolean
 }
 export type MeetingCards = Pick<Occasion, "meetingId" | "title" | "start" | "room"> & {
   readonly steps: readonly CardStep[]
 }
-/** The moves between two acceptances. The only part of a list has no heading. */
+/** The moves that reach the owner together. The only part of a list has no heading. */
 export type CardPart = {
   readonly heading: "earlier" | "then" | "added" | null
   readonly isAccepted: boolean
   readonly meetings: readonly MeetingCards[]
 }
-/** `key` changes whenever the task is asked for other moves. */
-export type CardList = { readonly key: string; readonly parts: readonly CardPart[] }
+/** `published`: what its owner is told. `key` changes with that. */
+export type CardList = { readonly key: string } & Readonly<Record<"parts" | "published", readonly CardPart[]>>
 
 const holderOf = ({ card }: TaskCardMove): string => card.slice(card.indexOf(" ") + 1)
 
-function kindOf({ from, to }: TaskCardMove): CardStep["kind"] {
-  if (from === null) return "make"
+/** `all`: the moves of the list, in their order. */
+function kindOf(move: TaskCardMove, all: readonly TaskCardMove[]): CardStep["kind"] {
+  const { card, from, to } = move
+  if (from === null) return all.find((other) => other.card === card) === move ? "make" : "putBack"
   if (to === null) return "remove"
   return from === to ? "reprint" : "move"
 }
@@ -47,9 +49,7 @@ async function loadSeatedMeetings(
   eventId: string,
   ids: readonly string[],
   tx: Tx,
-): Promise<
-  (Occasion & { seats: ReadonlyMap<string | null, SeatName>; publishedSeats?: ReadonlyMap<string, string> })[]
-> {
+): Promise<(Occasion & { seats: ReadonlyMap<string | null, SeatName> })[]> {
   const plans = await tx.seatingPlan.findMany({
     where: { eventId, meetingId: { in: [...ids] } },
     select: {
@@ -64,9 +64,7 @@ async function loadSeatedMeetings(
     const { id: meetingId, title, startsAt: start, cancelledAt, roomId, room } = plan.meeting
     const place = room ? roomTitle({ name: room.name, venueName: room.venue.name }) : ""
     const drafted = { meetingId, title, start, cancelled: cancelledAt !== null, roomId, room: place, firstDay: "" }
-    const seated = published?.snapshot.seating.find((seating) => seating.meetingId === meetingId)?.seats
     return {
-      publishedSeats: seated && new Map(seated.map(({ participationId, seatId }) => [participationId, seatId])),
       ...(published ? publishedOccasion(drafted, published.snapshot) : drafted),
       seats: new Map(hallGeometry(layoutOfPlan(plan)).seats.map((seat) => [seat.id, seatName(seat)])),
     }
@@ -107,21 +105,18 @@ export async function loadCardLists(
     select: { id: true, person: { select: { name: true } } },
   })
   const names = new Map(places.map(({ id, person }) => [id, person.name]))
-  const listCards = (moves: readonly TaskCardMove[], lastMoves: ReadonlyMap<string, TaskCardMove>): MeetingCards[] => {
+  const listCards = (moves: readonly TaskCardMove[], ofList: readonly TaskCardMove[]): MeetingCards[] => {
     const byMeeting = groupedBy(moves, ({ card }): string | null => meetingOfCard(card))
     return meetings
       .filter(({ meetingId, cancelled }) => !cancelled && byMeeting.has(meetingId))
-      .map(({ meetingId, title, start, room, seats, publishedSeats }) => {
+      .map(({ meetingId, title, start, room, seats }) => {
         const steps = (byMeeting.get(meetingId) ?? []).map((move) => ({
-          key: `${move.card} ${move.from} ${move.part}`,
-          kind: kindOf(move),
+          key: `${move.card} ${move.from} ${move.part} ${move.isUnpublished}`,
+          kind: kindOf(move, ofList),
           name: names.get(holderOf(move)) ?? null,
           from: seats.get(move.from) ?? null,
           to: seats.get(move.to) ?? null,
-          isUnpublished:
-            publishedSeats !== undefined &&
-            lastMoves.get(move.card) === move &&
-            (publishedSeats.get(holderOf(move)) ?? null) !== move.to,
+          isUnpublished: !isPublishedMove(move),
         }))
         // Cards are taken away first, which frees their seats.
         return {
@@ -135,12 +130,15 @@ export async function loadCardLists(
   }
   const listParts = (steps: readonly TaskCardMove[]): CardPart[] => {
     const parts = splitIntoParts(netCardMoves(steps))
-    const moving = parts.flat().filter(({ from, to }) => from !== to)
-    const lastMoves = new Map(moving.map((move) => [move.card, move]))
     return parts
-      .map((moves) => ({ isAccepted: moves.some(isAcceptedMove), meetings: listCards(moves, lastMoves) }))
+      .map((moves) => ({ isAccepted: moves.some(isAcceptedMove), meetings: listCards(moves, parts.flat()) }))
       .filter((part) => part.meetings.length > 0)
       .map((part, at, { length }) => ({ ...part, heading: headingOf(at, length) }))
   }
-  return new Map(history.map(({ id, moves }) => [id, { key: digestSteps(moves), parts: listParts(moves) }]))
+  return new Map(
+    history.map(({ id, moves }) => {
+      const published = moves.filter(isPublishedMove)
+      return [id, { key: digestSteps(published), parts: listParts(moves), published: listParts(published) }]
+    }),
+  )
 }

@@ -1,18 +1,22 @@
-import type { CardsToMove, Change, Named } from "@/lib/core/contracts/change"
+import type { CardsToMove, Change, Named, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Worded } from "@/lib/kernel/worded"
+import { inEveryLanguage, type Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
 import { printedCards } from "@/lib/session/documents/queries/prints"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import {
+  asPublishedSteps,
   cardKey,
+  isPublishedMove,
   meetingOfCard,
   netCardMoves,
   type TaskCardMove,
   withDeclinedSteps,
   withUndoneSteps,
 } from "../rules/card-moves"
-import { loadCardTaskSteps } from "./card-moves"
+import { loadReachedCardSteps } from "./card-moves"
 
 const say = wordsOf("tasks")
 
@@ -31,18 +35,21 @@ export type CardTask = {
   readonly dueAt: Date | null
   /** Null when the deadline follows no meeting. */
   readonly leadMinutes: number | null
-  /** All that it is asked to do. Empty when the moves cancel out, which accepted ones never do. */
+  /** All that it is asked to do. Empty when the moves cancel out, which those that have reached the owner never do. */
   readonly steps: readonly TaskCardMove[]
+  /** False if all that it gains is unpublished. */
+  readonly hasNews: boolean
 }
 
 /**
  * `heirs`: who takes over a task with the same change, by the id of the task. `undoneIds`: the tasks that the undone change went into.
- * `isDeclined`: the author moves the cards of the task with this key at once.
+ * `isDeclined`: the author moves the cards of the task with this key at once. `isDraft`: the moves wait for a version.
  */
 type Cause = Pick<Change, "event" | "subject" | "cards" | "now"> & {
   readonly heirs?: ReadonlyMap<string, Named | null>
   readonly undoneIds?: readonly string[]
   readonly isDeclined?: (key: string) => boolean
+  readonly isDraft?: boolean
 }
 type OpenCardTask = { readonly id: string; readonly owner: Named | null; readonly steps: readonly TaskCardMove[] }
 
@@ -63,7 +70,7 @@ export async function loadOpenCardTasks(eventId: string, tx: Tx): Promise<OpenCa
   })
   if (rows.length === 0) return []
   const owners = new Map(rows.map(({ id, owner }) => [id, nameOwner(owner)]))
-  return (await loadCardTaskSteps(eventId, tx))
+  return (await loadReachedCardSteps(eventId, tx))
     .filter(({ id, moves }) => owners.has(id) && moves.length > 0)
     .map(({ id, moves }) => ({ id, owner: owners.get(id) ?? null, steps: moves }))
 }
@@ -84,7 +91,7 @@ function findDeadline(starts: readonly (number | null)[], now: Date): Pick<CardT
 }
 
 /** The starts of the meetings whose cards still matter: those of the change, and those that are not over. */
-async function loadStarts({ event, cards, now }: Cause, tx: Tx): Promise<Map<string, number | null>> {
+async function loadStarts({ event, cards, now }: Omit<Cause, "subject">, tx: Tx): Promise<Map<string, number | null>> {
   const coming = await tx.meeting.findMany({
     where: { eventId: event.id, OR: [{ endsAt: null }, { endsAt: { gt: now } }] },
     select: { id: true, startsAt: true },
@@ -95,11 +102,37 @@ async function loadStarts({ event, cards, now }: Cause, tx: Tx): Promise<Map<str
   ])
 }
 
+/** The printed cards that these steps touch. */
+const findMoved = (steps: readonly TaskCardMove[], isPrinted: (move: TaskCardMove) => boolean): Set<string> =>
+  new Set(
+    netCardMoves(steps)
+      .filter(isPrinted)
+      .map(({ card }) => card),
+  )
+
+type Way = "move" | "restore" | "reseat"
+
+function describeTask(
+  moved: ReadonlySet<string>,
+  { way, name, now }: { way: Way; name: string; now: Date },
+  starts: ReadonlyMap<string, number | null>,
+): Pick<CardTask, "meetingId" | "title" | "dueAt" | "leadMinutes"> {
+  const meetingIds = [...new Set([...moved].map(meetingOfCard))]
+  return {
+    meetingId: meetingIds.length === 1 ? (meetingIds[0] ?? null) : null,
+    title: say((t) => t(`onChange.cards.${way}`, { name, meetings: meetingIds.length, cards: moved.size })),
+    ...findDeadline(
+      meetingIds.map((id) => starts.get(id) ?? null),
+      now,
+    ),
+  }
+}
+
 /**
  * One task for each person who has the cards of these meetings, due an hour before the first of them. Nobody has them: one task
  * without an owner. An unfinished task for one of the meetings takes the moves in. Callers check permissions.
  */
-export async function planCardTasks(cause: Cause, way: "move" | "restore" | "reseat", tx: Tx): Promise<CardTask[]> {
+export async function planCardTasks(cause: Cause, way: Way, tx: Tx): Promise<CardTask[]> {
   const { event, subject, heirs, undoneIds = [], now } = cause
   const isPrinted = await loadIsPrinted(event.id, tx)
   const cards = cause.cards.filter((line) => listMoves([line]).some(isPrinted))
@@ -120,13 +153,15 @@ export async function planCardTasks(cause: Cause, way: "move" | "restore" | "res
     ]
     return candidates.map(({ id, owner }) => (heirs?.has(id) ? heirs.get(id) : owner)).find(Boolean) ?? null
   }
+  const charts = (cause.isDraft && (await latestPublished(tx, event.id))?.snapshot.seating) || []
+  const waits = ({ card }: TaskCardMove): boolean => charts.some(({ meetingId }) => meetingId === meetingOfCard(card))
   const taken = new Set<OpenCardTask>()
   return [...groupedBy(cards, ({ meetingId }) => ownerAt(meetingId)?.id).values()].flatMap((own) => {
     const [{ meetingId: key } = { meetingId: "" }] = own
     const earlier = open.filter((task) => !taken.has(task) && own.some(({ meetingId }) => covers(task, meetingId)))
     for (const task of earlier) taken.add(task)
     const before = earlier.flatMap(({ steps }) => steps).filter(({ card }) => starts.has(meetingOfCard(card)))
-    const added = listMoves(own)
+    const added = listMoves(own).map((move): TaskCardMove => (waits(move) ? { ...move, isUnpublished: true } : move))
     const isDeclined = cause.isDeclined?.(key)
     if (isDeclined && !before.some(({ card }) => added.some((move) => move.card === card))) return []
     const steps = isDeclined
@@ -134,24 +169,39 @@ export async function planCardTasks(cause: Cause, way: "move" | "restore" | "res
       : earlier.some(({ id }) => undoneIds.includes(id))
         ? withUndoneSteps(before, added)
         : [...before, ...added]
-    const moved = new Set(
-      netCardMoves(steps)
-        .filter(isPrinted)
-        .map(({ card }) => card),
-    )
-    const meetingIds = [...new Set([...moved].map(meetingOfCard))]
-    const values = { name: subject.name, meetings: meetingIds.length, cards: moved.size }
+    const moved = findMoved(steps, isPrinted)
     return {
       key,
-      meetingId: meetingIds.length === 1 ? (meetingIds[0] ?? null) : null,
       openIds: earlier.map(({ id }) => id),
-      title: say((t) => t(`onChange.cards.${before.length > 0 ? "reseat" : way}`, values)),
       owner: ownerAt(key),
-      ...findDeadline(
-        meetingIds.map((id) => starts.get(id) ?? null),
-        now,
-      ),
+      ...describeTask(moved, { way: before.length > 0 ? "reseat" : way, name: subject.name, now }, starts),
       steps: moved.size > 0 ? steps : [],
+      hasNews: added.some(isPublishedMove),
     }
+  })
+}
+
+/** The tasks with moves that `plan` publishes, also those that were finished meanwhile. Callers check permissions. */
+export async function planPublishedCardTasks({ tx, event, now }: Writing, plan: PlanSnapshot): Promise<CardTask[]> {
+  const waiting = (await loadReachedCardSteps(event.id, tx)).filter(({ moves }) => !moves.every(isPublishedMove))
+  if (waiting.length === 0) return []
+  const seats = new Map(
+    plan.seating.flatMap(({ meetingId, seats }) =>
+      seats.map((seat) => [cardKey(meetingId, seat.participationId), seat.seatId] as const),
+    ),
+  )
+  const isPrinted = await loadIsPrinted(event.id, tx)
+  const starts = await loadStarts({ event, now, cards: [] }, tx)
+  const rows = await tx.task.findMany({ where: { id: { in: waiting.map(({ id }) => id) } } })
+  return rows.flatMap(({ id, meetingId, title, dueAt, leadMinutes }) => {
+    const moves = waiting.find((task) => task.id === id)?.moves ?? []
+    const steps = asPublishedSteps(moves, (card) => seats.get(card) ?? null)
+    if (steps.filter(isPublishedMove).length === moves.filter(isPublishedMove).length) return []
+    const moved = findMoved(steps, isPrinted)
+    const description =
+      moved.size === findMoved(moves, isPrinted).size
+        ? { meetingId, title: inEveryLanguage(() => title), dueAt, leadMinutes }
+        : describeTask(moved, { way: "reseat", name: "", now }, starts)
+    return { key: id, openIds: [id], owner: null, ...description, steps: moved.size > 0 ? steps : [], hasNews: true }
   })
 }

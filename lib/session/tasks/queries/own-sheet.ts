@@ -5,6 +5,7 @@ import { db, type Tx } from "@/lib/platform/db"
 import { senderAddress } from "@/lib/platform/mail"
 import type { TaskState } from "../rules/announced"
 import { hasNewDeadline } from "../rules/news"
+import { soonestFirst } from "../rules/order"
 import { mayTakeBack, worksOn } from "../rules/task"
 import type { TaskDto } from "../schema"
 import { loadTaskStates } from "./fact-source"
@@ -46,6 +47,19 @@ export async function loadOwnSheet({ eventId, participationId, name }: DelegateA
       }
     })
     .sort((a, b) => Number(b.isOwn) - Number(a.isOwn))
+}
+
+/** What is still to do in an event, with the times that its owners are told, soonest first. Callers check permissions. */
+export async function loadPublishedToDo(eventId: string): Promise<TaskDto[]> {
+  const [{ tasks, calledOff }, states] = await Promise.all([taskPageData(eventId), loadTaskStates(db(), eventId)])
+  return soonestFirst(
+    [...tasks, ...calledOff].flatMap((task) => {
+      const state = states.get(task.id)
+      if (!state || state.isOver || state.calledOff || state.awaitsVersion || task.isMoot) return []
+      const meetingTitle = task.meetingTitle && (state.meetingTitle ?? task.meetingTitle)
+      return { ...task, startsAt: state.startsAt, dueAt: state.dueAt, meetingTitle }
+    }),
+  )
 }
 
 /** Somebody's tasks for their calendar, and the number of published versions. Callers check permissions. */

@@ -28,6 +28,8 @@ export type TaskState = TaskRecord & {
   readonly cardsKey?: string
   /** What the first message of such a task, and one of a change, say of its cards. */
   readonly cardWords?: Readonly<Record<"first" | "update", Worded>>
+  /** True if none of its card moves is published, so nobody hears of it yet. */
+  readonly awaitsVersion?: boolean
   readonly announced: Announcement
   /** The name of the room that was announced. */
   readonly announcedRoom: string

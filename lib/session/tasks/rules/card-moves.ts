@@ -2,11 +2,12 @@ import { groupedBy } from "@/lib/kernel/grouped"
 
 /**
  * `card`: see `cardKey`. `from` and `to` are seat ids, which are equal for a card that is only printed again.
- * `part`: the number of the acceptance that covered the move. From then on it may have been carried out.
+ * `part`: the number of the list in which the move reached the owner. From then on it may have been carried out.
+ * `isUnpublished`: its change waits for a version, and so does the message about it.
  */
-export type TaskCardMove = { card: string; from: string | null; to: string | null; part?: number }
+export type TaskCardMove = { card: string; from: string | null; to: string | null; part?: number; isUnpublished?: true }
 
-/** `isUntouched`: nobody has accepted the task or carried it out. */
+/** `isUntouched`: none of its moves has reached an owner. */
 export type CardTaskHistory = { id: string; isUntouched: boolean; moves: readonly TaskCardMove[] }
 
 export const cardKey = (meetingId: string, participationId: string): string => `${meetingId} ${participationId}`
@@ -17,22 +18,39 @@ const isReprint = ({ from, to }: TaskCardMove): boolean => from === to
 
 export const isAcceptedMove = ({ part }: TaskCardMove): boolean => part !== undefined
 
-/** A task's steps once its owner has accepted it. */
+export const isPublishedMove = ({ isUnpublished }: TaskCardMove): boolean => !isUnpublished
+
+/** A task's steps once its published ones have reached its owner. */
 export function asAcceptedSteps(steps: readonly TaskCardMove[]): TaskCardMove[] {
   const next = steps.reduce((last, { part = 0 }) => Math.max(last, part), 0) + 1
-  return steps.map((step) => ({ ...step, part: step.part ?? next }))
+  return steps.map((step) => (step.isUnpublished ? step : { ...step, part: step.part ?? next }))
+}
+
+/** A task's steps once a version is out: each card's count as published up to the one that ends on its `publishedSeat`. */
+export function asPublishedSteps(
+  steps: readonly TaskCardMove[],
+  publishedSeat: (card: string) => string | null,
+): TaskCardMove[] {
+  const lastPublished = new Map<string, number>()
+  for (const [at, { card, to }] of steps.entries()) if (to === publishedSeat(card)) lastPublished.set(card, at)
+  return steps.map((step, at) => {
+    const { isUnpublished: _, ...published } = step
+    return at <= (lastPublished.get(step.card) ?? -1) ? published : step
+  })
 }
 
 /** What is left of several changes: within each part, a card goes from where it stands to its last seat, and is printed again once at most. */
 export const netCardMoves = (steps: readonly TaskCardMove[]): TaskCardMove[] =>
-  [...groupedBy(steps, ({ card, part }) => `${card} ${part}`).values()].flatMap((own) => {
-    const [first] = own
-    if (!first) return []
-    const { from } = first
-    const to = own.at(-1)?.to ?? null
-    const needsReprint = from !== null && to !== null && own.some(isReprint)
-    return [...(from === to ? [] : [{ ...first, to }]), ...(needsReprint ? [{ ...first, from: to, to }] : [])]
-  })
+  [...groupedBy(steps, ({ card, part, isUnpublished }) => `${card} ${part} ${isUnpublished}`).values()].flatMap(
+    (own) => {
+      const [first] = own
+      if (!first) return []
+      const { from } = first
+      const to = own.at(-1)?.to ?? null
+      const needsReprint = from !== null && to !== null && own.some(isReprint)
+      return [...(from === to ? [] : [{ ...first, to }]), ...(needsReprint ? [{ ...first, from: to, to }] : [])]
+    },
+  )
 
 /** A task's steps once one of its changes is undone. `back`: the way back. A reprint has no way back, so it is struck out unless it was accepted. */
 export function withUndoneSteps(steps: readonly TaskCardMove[], back: readonly TaskCardMove[]): TaskCardMove[] {

@@ -79,10 +79,11 @@ export const assignmentBlocks = (tasks: readonly TaskDto[], words: Words): Repor
     ],
   )
 
-/** 写在本上: for each person what they own or help with, day by day, with boxes to tick. */
+/** 写在本上: for each person what they own or help with, day by day, with boxes to tick. `cardLines`: the moves of cards, by task. */
 export function notebookBlocks(
   tasks: readonly TaskDto[],
   people: readonly { id: string; name: string; groupName: string }[],
+  cardLines: ReadonlyMap<string, readonly string[]>,
   { t, locale, zone }: Words,
 ): ReportBlock[] {
   const books = people.map((person) => ({
@@ -105,12 +106,15 @@ export function notebookBlocks(
               [day, 16],
               [t("result"), 6, "byHand"],
             ],
-            ofDay.map((task) => [
-              "□",
-              task.dueAt ? timeLabel(new Date(task.dueAt), zone, locale) : "",
-              (task.ownerId === person.id ? "" : `${t("sheet.helper")} · `) +
-                [titleOf(task), task.standard].filter(Boolean).join("\n"),
-              "",
+            ofDay.flatMap((task) => [
+              [
+                "□",
+                task.dueAt ? timeLabel(new Date(task.dueAt), zone, locale) : "",
+                (task.ownerId === person.id ? "" : `${t("sheet.helper")} · `) +
+                  [titleOf(task), task.standard].filter(Boolean).join("\n"),
+                "",
+              ],
+              ...(cardLines.get(task.id) ?? []).map((line) => ["", "", line, ""]),
             ]),
           ),
       ),

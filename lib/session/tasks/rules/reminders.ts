@@ -49,7 +49,8 @@ export function dueMessages(
     (at) => at && Math.abs(Date.parse(at) - now.getTime()) <= PRESSING,
   )
   const isQuiet = quietMinutesLeft(settings.limits, zone, now) > 0 && !isPressing
-  if (!task.ownerId || task.isOver || isQuiet || (task.calledOff && !isAnnounced(task))) return null
+  if (!task.ownerId || task.isOver || task.awaitsVersion || isQuiet || (task.calledOff && !isAnnounced(task)))
+    return null
   const is = asAnnounced(task, now)
   const reminders = remindersOf(is, zone, now).filter(({ column }) => is.announced[column] === null)
   return { is, hasNews: !isUpToDate(task), reminders }

@@ -10,8 +10,16 @@ import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { loadCardTaskHistory } from "../queries/card-moves"
-import { type CardTask, listMoves, loadIsPrinted, loadOpenCardTasks, planCardTasks } from "../queries/card-tasks"
+import {
+  type CardTask,
+  listMoves,
+  loadIsPrinted,
+  loadOpenCardTasks,
+  planCardTasks,
+  planPublishedCardTasks,
+} from "../queries/card-tasks"
 import { taskRecords } from "../queries/tasks"
 import { areCardsInPlace } from "../rules/card-moves"
 import { blankTask } from "../rules/task"
@@ -70,7 +78,7 @@ async function raise({ tx, actor, event, now }: Writing, planned: readonly CardT
   const tasks = openIds.length > 0 ? await taskRecords(event.id, tx, openIds) : []
   const wanted = planned
     .filter(({ steps }) => steps.length > 0)
-    .map(({ openIds: [openId], meetingId, title, owner, dueAt, leadMinutes, steps }) => {
+    .map(({ openIds: [openId], meetingId, title, owner, dueAt, leadMinutes, steps, hasNews }) => {
       const known = tasks.find(({ id }) => id === openId)
       const record: TaskRecord = {
         ...(known ?? { ...blankTask(newId()), area: "cards", priority: 1 }),
@@ -78,9 +86,13 @@ async function raise({ tx, actor, event, now }: Writing, planned: readonly CardT
         title: textIn(title, officeLocale()),
         // An absent owner's task is passed on with their other roles.
         ownerId: known?.ownerId ?? owner?.id ?? null,
-        status: "OPEN",
-        assignedAt: now.toISOString(),
-        acceptedAt: null,
+        ...((hasNews || !known) && {
+          status: "OPEN",
+          assignedAt: now.toISOString(),
+          acceptedAt: null,
+          doneAt: null,
+          result: "",
+        }),
         dueAt: dueAt?.toISOString() ?? null,
         leadDays: null,
         leadMinutes,
@@ -142,13 +154,20 @@ export async function raiseCardTasksForHolders(writing: Writing, ids: readonly s
 export const raiseCardTasksForSeats = (writing: Writing, cards: readonly CardsToMove[]): Promise<Outcome<null>> =>
   raiseForOwners(writing, { id: "", name: "" }, cards)
 
+/** Tells the owners of printed cards of the moves that have waited for this `plan`. Callers check permissions. */
+export async function publishCardMoves(writing: Writing, plan: PlanSnapshot): Promise<Outcome<null>> {
+  const tasks = await planPublishedCardTasks(writing, plan)
+  const raised = tasks.length > 0 ? await unnoted(writing.tx, () => raise(writing, tasks)) : accept(null)
+  return raised.ok ? accept(null) : raised
+}
+
 /** The tasks for moving the name cards, and for putting them back. Keeps their ids. Whoever moves the cards at once needs none. */
 export const cardTasks: Responder = {
   title: () => say((t) => t("title")),
   page: "tasks",
   async answer(change, tx) {
     if (change.cards.length === 0) return { lines: [] }
-    const cause = { ...change, heirs: await heirsOf(change, tx) }
+    const cause = { ...change, heirs: await heirsOf(change, tx), isDraft: true }
     const all = await planCardTasks(cause, "move", tx)
     const isDeclined = (key: string): boolean => change.chosen(`cards ${key}`) === ""
     const wanted = all.filter(({ key }) => !isDeclined(key))
@@ -178,7 +197,7 @@ export const cardTasks: Responder = {
       tasks.length > 0 &&
       (tasks.every(({ id, status }) => status === "OPEN" && drop.includes(id)) ||
         areCardsInPlace(moves, await loadCardTaskHistory(event.id, tx), wanted))
-    const planned = await planCardTasks({ ...undoing, undoneIds }, "restore", tx)
+    const planned = await planCardTasks({ ...undoing, undoneIds, isDraft: true }, "restore", tx)
     const back = planned.filter(({ openIds }) => openIds.length > 0 || !isUnmoved)
     const raised = await raise(undoing, back)
     const standing = back.filter(({ steps }) => steps.length > 0)

@@ -6,16 +6,30 @@ import { keptForExport } from "@/lib/core/imports/rules/kept"
 import type { UserActor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import { type CardList, loadCardLists } from "../queries/card-list"
+import { listCardLines } from "../queries/card-news"
+import { loadPublishedToDo } from "../queries/own-sheet"
 import { tasksFor } from "../queries/tasks"
 import { taskTemplates } from "../queries/templates"
 import { assignmentBlocks, breakdownBlocks, notebookBlocks } from "../rules/papers"
 import { peopleOfTask } from "../rules/task"
 import { TEMPLATE_COLUMNS, templateWords } from "../rules/template-table"
-import type { taskPaperInput } from "../schema"
+import type { TaskDto, taskPaperInput } from "../schema"
+
+/** The owners of these tasks may have read them on paper, although their messages still wait. */
+async function markPrinted(tasks: readonly TaskDto[]): Promise<void> {
+  const OR = tasks.flatMap(({ id, ownerId }) => (ownerId ? { key: id, participationId: ownerId } : []))
+  if (OR.length === 0) return
+  await db().heardFact.updateMany({
+    where: { OR, part: "tasks", toldAt: null, copiedFor: { isEmpty: true } },
+    data: { copiedFor: ["unsure"] },
+  })
+}
 
 /** The papers of tasks, and a template as a workbook to edit. Refusals: no_such_event, nothing_to_print. */
 export async function printTasks(
@@ -55,15 +69,17 @@ export async function printTasks(
     zone: event.zone,
     isWorkbook: format === "xlsx",
   }
+  const cards = paper === "notebook" ? await loadCardLists(eventId, tasks) : new Map<string, CardList>()
   const layout =
     paper === "notebook"
       ? ({
           size: "a5",
           blocks: notebookBlocks(
-            tasks,
+            await loadPublishedToDo(eventId),
             staff
               .filter(({ id }) => of === "" || id === of)
               .map(({ id, name, unit }) => ({ id, name, groupName: unit })),
+            new Map(Array.from(cards, ([id, list]) => [id, listCardLines(list, when.locale)])),
             words,
           ),
         } as const)
@@ -73,10 +89,12 @@ export async function printTasks(
   const text = wordsFor(when.locale, "holidays")("provisional", { years: listed(years, when.locale) })
   const blocks = years.length > 0 ? [{ kind: "text", text } as const, ...layout.blocks] : layout.blocks
   const report = { ...layout, blocks, title: words.t(`paper.${paper}`), subtitle: event.title }
-  return handOutReport(
+  const printed = await handOutReport(
     actor,
     event,
     { report, format: paper === "breakdown" ? format : "pdf", people: [...new Set(tasks.flatMap(peopleOfTask))] },
     when,
   )
+  if (printed.ok) await markPrinted(tasks.filter(({ id, ownerId }) => cards.has(id) && [ownerId, ""].includes(of)))
+  return printed
 }

@@ -63,7 +63,7 @@ export async function announceWritten(
   const own = await tx.participation.findFirst({ where, select: { id: true } })
   const steps = ids
     .map((id) => ({ was: before.get(id), is: after.get(id) }))
-    .filter(({ was, is }) => !(is ?? was)?.isOver)
+    .filter(({ was, is }) => !(is ?? was)?.isOver && !is?.awaitsVersion)
     .filter(({ was, is }) => !isSame(was && pick(was, NEWS), is && pick(is, NEWS)))
     .filter(({ was, is }) => isUrgent || (was && isAnnounced(was)) || (own && is?.ownerId === own.id))
     .map(({ was, is }) => ({ was, is: is && asAnnounced(is, now) }))

@@ -14,7 +14,7 @@ export type SharedPart = {
 }
 
 /** Stored messages that others may read too. A decision on leave or a suggestion is told to its person alone. */
-const FOR_SEVERAL = ["notice", "reminder", "upcoming", "delay"]
+const FOR_SEVERAL = ["notice", "reminder", "upcoming", "delay", "staff"]
 
 export const OPENING = factId({ part: PLAN_PART, key: INVITATION })
 

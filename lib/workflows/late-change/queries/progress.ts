@@ -6,6 +6,7 @@ import type { Reach } from "@/lib/core/notices/rules/reach"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { db } from "@/lib/platform/db"
 import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
+import { staffRound } from "@/lib/workflows/publishing/rules/staff-news"
 import { several } from "../rules/several"
 import { absenceOf } from "../rules/touched"
 import type { ProgressLine } from "../schema/progress"
@@ -67,12 +68,17 @@ async function versionLines(event: EventHead, change: ChangeHead, since: Date): 
 }
 
 async function toldLines(versionId: string, concernedIds: ReadonlySet<string>): Promise<ProgressLine[]> {
-  const people = await db().$queryRaw<{ name: string; reach: Reach }[]>`
+  const attendees = await db().$queryRaw<{ name: string; reach: Reach }[]>`
     SELECT person.name, ${REACH} AS reach
     FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id
     JOIN "Participation" place ON place.id = r."participationId" JOIN "Person" person ON person.id = place."personId"
     WHERE n."versionId" = ${versionId} AND place.id = ANY(${[...concernedIds]}::text[])
     ORDER BY place.rank, place."listNumber", place.id`
+  const staff = await db().$queryRaw<{ name: string; reach: Reach | null }[]>`
+    SELECT person.name, CASE WHEN m."toldAt" IS NOT NULL THEN 'seen' END AS reach
+    FROM "HandMessage" m JOIN "Participation" place ON place.id = m."participationId" JOIN "Person" person ON person.id = place."personId"
+    WHERE m.round = ${staffRound(versionId)} ORDER BY place."listNumber", place.id`
+  const people = [...attendees, ...staff]
   const unseen = several(people.filter(({ reach }) => reach !== "seen"))
   return people.length === 0
     ? []

@@ -15,6 +15,7 @@ import { closedChangedBy } from "@/lib/session/itineraries/rules/closed"
 import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { followMeetingChanges } from "@/lib/session/shifts/store/write"
+import { publishCardMoves } from "@/lib/session/tasks/store/card-tasks"
 import { announceMeetingChange } from "@/lib/session/tasks/store/tell"
 import { addresseesOf, remarksOf, withoutMakers } from "../queries/addressees"
 import { touchesSoon } from "../rules/addressees"
@@ -23,9 +24,11 @@ import { announceVersion } from "./announce"
 import { followVersion } from "./at-once"
 import { saveUntoldBeforeLeave } from "./before-leave"
 import { raiseTasksForMovedCards } from "./card-tasks"
+import { attempt } from "./carry-out"
 import { checkLocked, type StepRefusal } from "./check"
 import { lockVersion } from "./lock"
 import { followDelegations } from "./regrouped"
+import { tellStaff } from "./tell-staff"
 import { askToTellSpeakers, tellRemoved } from "./unlisted"
 import { writeItineraries } from "./write-itineraries"
 
@@ -122,7 +125,10 @@ export async function publish(
   await followVersion(writing, plan, last?.snapshot)
   await announceMeetingChange(writing)
   await followMeetingChanges(writing)
+  if (last)
+    await tellStaff(writing, last.snapshot, plan, { versionId, madeBy, urgentBy: urgent ? actor.name : undefined })
   if (last) await raiseTasksForMovedCards(writing, last.snapshot, plan, version.lateChangeIds)
+  if (last) await attempt(tx, () => publishCardMoves(writing, plan))
   await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {

@@ -1,31 +1,61 @@
 import { expect, test } from "vitest"
 import { GET } from "@/app/p/[link]/tasks/route"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { recordReturn } from "@/lib/core/leave/store/periods"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { NO_LINKS } from "@/lib/kernel/link-address"
 import { db } from "@/lib/platform/db"
 import { loadCardLists } from "@/lib/session/tasks/queries/card-list"
 import { loadCardTaskHistory } from "@/lib/session/tasks/queries/card-moves"
+import { taskPaperInput } from "@/lib/session/tasks/schema"
 import { finishCardTasks } from "@/lib/session/tasks/store/auto-finish"
+import { printTasks } from "@/lib/session/tasks/store/papers"
+import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { acceptTask } from "@/lib/session/tasks/store/work"
+import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
+import { tickInput } from "@/lib/workflows/by-hand/schema"
+import { tickLines } from "@/lib/workflows/by-hand/store/tick"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
 import { undoAndReview } from "@/tests/support/late-change"
-import { accepted } from "../publishing/flow"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { accepted, published } from "../publishing/flow"
 import { lateDesk, later } from "./desk"
 
 freshDatabase({ forEachTest: true })
 
-async function cardDesk() {
+async function cardDesk(email = "cards@example.org") {
   const { session, confirm, asked, idOf } = await lateDesk()
   const { eventId, organiser, checker, people } = session
+  let minute = 6
   const publish = async (versionId: string | null) =>
-    versionId && accepted(await confirmUrgent(checker, versionId, later(6)))
-  const email = "cards@example.org"
+    versionId && accepted(await confirmUrgent(checker, versionId, later(minute)))
   await db().person.updateMany({ where: { name: "周海燕" }, data: { email } })
   const tasks = () => db().task.findMany({ where: { eventId, oneOff: true } })
   return {
     tasks,
     publish,
+    /** What waits to be told to the owner by hand. */
+    untold: async () =>
+      (await loadUntoldOwners(organiser, later(6), eventId))
+        .flatMap(({ news }) => news?.lines.map(({ text }) => text))
+        .join("\n"),
+    async tell(): Promise<void> {
+      const [{ round, participationId }] = await loadUntoldOwners(organiser, later(6), eventId)
+      accepted(await tickLines(organiser, tickInput.parse({ round, participationId, how: "direct" }), later(6)))
+    },
+    async comeBack(name: string): Promise<void> {
+      const where = { participationId: idOf(name), decision: "APPROVED", endedAt: null } as const
+      const { id } = await db().presence.findFirstOrThrow({ where })
+      accepted(await editPlan(recordReturn)(organiser, { eventId, id }, later(6)))
+      await published(session)
+    },
+    async notebook(): Promise<string> {
+      const asked = taskPaperInput.parse({ eventId, paper: "notebook" })
+      const { bytes } = accepted(await printTasks(organiser, asked, { now: later(6), locale: "zh-CN" }))
+      return (await textInFile(Buffer.from(bytes))).replace(/\s/g, "")
+    },
     submit: async (name: string) =>
       accepted(
         await confirm(asked({ what: "leave", who: idOf(name), scope: "event", reason: "住院", approvedBy: "李秋实" })),
@@ -37,7 +67,7 @@ async function cardDesk() {
       return changeId
     },
     undo: async (changeId: string) =>
-      publish(accepted(await undoAndReview(organiser, { eventId, changeId }, later(6))).versionId),
+      publish(accepted(await undoAndReview(organiser, { eventId, changeId }, later(minute))).versionId),
     /** The moves of each task. */
     moves: async () =>
       (await loadCardTaskHistory(eventId, db())).map(({ moves }) =>
@@ -49,6 +79,7 @@ async function cardDesk() {
       const [{ id: taskId }] = await tasks()
       accepted(await acceptTask(organiser, { eventId, taskId }, later(6)))
       await db().outboxMessage.updateMany({ data: { sentAt: later(6) } })
+      minute += 1
     },
     unpublished: async () =>
       [...(await loadCardLists(eventId, await tasks())).values()]
@@ -99,7 +130,7 @@ test("an accepted task keeps its moves, and lists the net of later changes after
     "原有调整",
     "赵四：从2排3座撤下",
     "新增调整（做完原有调整后再做）",
-    "赵四：新做桌牌，摆在2排3座",
+    "赵四：将撤下的桌牌放回2排3座",
   ])
 })
 
@@ -141,3 +172,64 @@ test("a move is marked until its change is published", async () => {
   await publish(versionId)
   expect(await unpublished()).toEqual([])
 })
+
+test("after a return, an owner who was told by hand is asked to put the card back", async () => {
+  const { leave, tell, comeBack, untold } = await cardDesk("")
+  await leave("赵四")
+  await tell()
+  await comeBack("赵四")
+  expect(await untold()).toContain("赵四：将撤下的桌牌放回2排3座")
+})
+
+test("a list that was mailed is not cancelled out by an undo", async () => {
+  const { leave, undo, moves } = await cardDesk()
+  const changeId = await leave("赵四")
+  await db().outboxMessage.updateMany({ data: { sentAt: later(6) } })
+  await undo(changeId)
+  expect(await moves()).toEqual([["赵四 0/1/2 null", "赵四 null 0/1/2"]])
+})
+
+test("messages and the notebook name only published moves", async () => {
+  const { submit, publish, untold, tell, notebook } = await cardDesk("")
+  const first = await submit("赵四")
+  await remindOfTasks(later(6))
+  expect(await untold()).not.toContain("调整桌牌")
+  await publish(first.versionId)
+  expect(await untold()).toContain("赵四：从2排3座撤下")
+  await tell()
+  const second = await submit("张三")
+  await remindOfTasks(later(6))
+  expect(await untold()).toBe("")
+  const paper = await notebook()
+  expect(paper).toContain("赵四：从2排3座撤下")
+  expect(paper).not.toContain("张三")
+  await publish(second.versionId)
+  expect(await untold()).toMatch(/任务有变.*张三：从1排3座撤下/)
+})
+
+test("a list that was printed in the notebook is not cancelled out by an undo", async () => {
+  const { leave, undo, notebook, moves } = await cardDesk("")
+  const changeId = await leave("赵四")
+  await notebook()
+  await undo(changeId)
+  expect(await moves()).toEqual([["赵四 0/1/2 null", "赵四 null 0/1/2"]])
+})
+
+test.each([
+  [NO_LINKS, false],
+  ["https://huiwu.example.org", true],
+])(
+  "with the link address %s, an owner who is told by hand still has to accept: %s",
+  async (linkAddress, needsAccepting) => {
+    const { leave, tell, tasks } = await cardDesk("")
+    const settings = { linkAddress }
+    await db().officeSettings.upsert({
+      where: { id: "office" },
+      create: { id: "office", settings },
+      update: { settings },
+    })
+    await leave("赵四")
+    await tell()
+    expect(await tasks()).toMatchObject([{ needsAccepting }])
+  },
+)
