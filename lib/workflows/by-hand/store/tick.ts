@@ -11,6 +11,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { waiveAccepting } from "@/lib/session/tasks/store/told-by-hand"
 import { loadFirstNotices } from "../queries/lines"
 import { loadShownMatter, matterFor } from "../queries/list"
 import { scopeOf } from "../queries/scope"
@@ -160,7 +161,14 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
       return accept({ count: 0 })
     }
     const via = input.via || contact
-    await markTold(tx, rowsByPerson(parts), how, actor.name, now)
+    const facts = [...rowsByPerson(parts)]
+    await markTold(tx, facts, how, actor.name, now)
+    await waiveAccepting(
+      tx,
+      facts.flatMap(([ownerId, rows]) =>
+        rows.filter(({ part }) => part === "tasks").map(({ key }) => ({ id: key, ownerId })),
+      ),
+    )
     const keys = parts.flatMap(finishedMessages).map(({ key }) => key)
     const lineKeys = parts.map(({ line }) => line.key)
     await tx.$executeRaw`
