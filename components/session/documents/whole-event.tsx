@@ -41,7 +41,7 @@ export async function WholeEvent({
     `/api/events/${eventId}/documents/${kind}/picture?${new URLSearchParams({ version })}`
   const schedule = t("desk.schedule")
   const agenda = t("agenda.name")
-  const slips = t("desk.slips")
+  const slips = t("kind.slips")
   return (
     <Panel title={t(small ? "desk.others" : "desk.whole")} padded>
       <div className="flex flex-wrap gap-x-8 gap-y-2">

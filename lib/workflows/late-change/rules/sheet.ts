@@ -2,6 +2,7 @@ import { weekdaysInWords } from "@/lib/kernel/official/reworded"
 import { textIn } from "@/lib/kernel/worded"
 import { cardName } from "@/lib/session/documents/rules/cards/changes"
 import { headOf, meetingOf, type Paper, placeWords, seatWords, timeWords } from "@/lib/session/documents/rules/paper"
+import type { StaleWhole } from "@/lib/session/documents/rules/printed/outdated"
 import type { DocumentHead } from "@/lib/session/documents/schema"
 import type { CardLine, PlaceOf } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
@@ -23,6 +24,7 @@ export type ChangeSheet = {
 /**
  * 临时变动办理单: what has changed, and for each meeting the cards to touch in walking order, to be ticked off. `listed`:
  * meetings whose cards have a sheet of their own. `publishedIn`: the number of the version that published the change.
+ * `whole`: the outdated prints of the whole event, which need other paper and are only named.
  */
 export function changeSheet(
   paper: Paper,
@@ -30,6 +32,7 @@ export function changeSheet(
   listed: ReadonlySet<string>,
   enteredBy: string,
   publishedIn: number | null,
+  whole: StaleWhole,
 ): ChangeSheet {
   const { t, locale, plan } = paper
   const inWords = (place: PlaceOf): string => placeText(place, plan.event.zone, locale, t("unscheduled"))
@@ -38,6 +41,10 @@ export function changeSheet(
   const { version } = paper
   const overtaken =
     publishedIn && version && version > publishedIn ? [t("change.overtaken", { publishedIn, version })] : []
+  const outdated = [
+    ...whole.programme.map((kind) => t(`kind.${kind}`)),
+    ...(whole.slips.size > 0 ? [t("reprint.slips", { count: whole.slips.size })] : []),
+  ]
   const lines = [
     { title: t("change.version"), texts: overtaken },
     { title: t("change.approvedBy"), texts: [approvedBy] },
@@ -51,6 +58,7 @@ export function changeSheet(
       texts: parts.flatMap((part) => part.lines.map(({ words }) => textIn(words, locale))),
     })),
     { title: t("change.pack"), texts: [t("change.onlyChanged")] },
+    { title: t("change.outdated"), texts: outdated.length > 0 ? [...outdated, t("change.reprintWhole")] : [] },
   ]
   return {
     head: headOf(

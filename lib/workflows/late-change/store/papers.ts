@@ -4,6 +4,7 @@ import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { printedRecords } from "@/lib/session/documents/queries/prints"
 import { staleMeetings } from "@/lib/session/documents/queries/stale-prints"
+import { staleWhole } from "@/lib/session/documents/queries/stale-whole"
 import { type DocumentInput, documentInput } from "@/lib/session/documents/schema"
 import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
@@ -80,6 +81,7 @@ export async function printChange(
         ]
       : sheets
   })
+  const whole = await staleWhole(eventId)
   const listed = new Set(asks.flatMap(({ kind, meeting }) => (kind === "card-changes" && meeting ? meeting : [])))
   return printTogether(
     actor,
@@ -89,7 +91,7 @@ export async function printChange(
       version: source,
       own: (paper) => ({
         template: "late-change",
-        data: changeSheet(paper, record, listed, change.byName, version?.number ?? null),
+        data: changeSheet(paper, record, listed, change.byName, version?.number ?? null, whole),
       }),
       people: peopleNamed(record),
       asks,

@@ -93,7 +93,7 @@ describe("cards printed before the change", () => {
     const t = wordsFor("zh-CN", "documents")
     const now = [card("a", "stage/0/1", { name: "阿" }), ...first.slice(1)]
     const [task] = staleCards([printed(first)], now).print
-    expect(task && taskWords({ t }, task)).toBe("更换桌牌，姓名原为“A”；原在seat stage/0/0")
+    expect(task && taskWords({ t }, task)).toBe("更换桌牌，姓名原为“A”；由seat stage/0/0移至此座")
   })
 })
 
