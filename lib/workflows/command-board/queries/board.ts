@@ -1,6 +1,5 @@
 import { mayReadFindings } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
 import { officeDutyUntil } from "@/lib/day/duty/queries/today"
 import { dutyNow } from "@/lib/day/duty/rules/on-duty"
@@ -10,9 +9,10 @@ import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import { Recent } from "@/lib/kernel/recent"
+import { loadIdleTasks } from "@/lib/session/tasks/queries/idle"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
 import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
-import { hasLapsed, isCalledOff } from "@/lib/session/tasks/rules/task"
+import { isCalledOff } from "@/lib/session/tasks/rules/task"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { isRed } from "@/lib/workflows/readiness/rules/board"
 import type { CommandNews } from "../schema"
@@ -27,10 +27,10 @@ async function readBoard(event: EventHead, now: Date): Promise<CommandNews> {
   const ofOffice = snapshot.duty.shifts.length === 0 ? await officeDutyUntil(THE_PROGRAM, now, minute + 1) : []
   const nameOf = (id: string | null = null): string => ownerNameIn(snapshot, id)
   const meetings = new Map(snapshot.plan.meetings.map((meeting) => [meeting.id, meeting]))
-  const { closedIds } = await closedOf(event.id)
+  const { moot } = await loadIdleTasks([event.id], now)
   const overdue = snapshot.work
     .filter((task) => isOverdue(task, now) && !isCalledOff(task, meetings.get(task.meetingId ?? "")))
-    .filter((task) => !hasLapsed(task, closedIds))
+    .filter((task) => !moot.has(task.id))
     .reverse()
     .sort((a, b) => a.priority - b.priority)
   const row = rows.find(({ meetings }) => (meetings[0]?.from ?? 0) > minute)
