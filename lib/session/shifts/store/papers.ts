@@ -7,7 +7,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
-import { taskPageData } from "@/lib/session/tasks/queries/tasks"
+import { loadPublishedToDo } from "@/lib/session/tasks/queries/own-sheet"
 import { holderIdsOf, loadRota } from "../queries/rota"
 import { hasHolder } from "../rules/conflicts"
 import { pagePerTable, rotaTables, sheetBlocks } from "../rules/papers"
@@ -37,8 +37,7 @@ export async function printShifts(
 
   const ids = holderIdsOf(shifts).filter((id) => of === "" || id === of)
   if (ids.length === 0) return refuse({ code: "nothing_to_print" })
-  const [{ tasks }, { contactName, contactPhone }] = await Promise.all([taskPageData(eventId), loadBranding(event)])
-  const toDo = tasks.filter(({ status, isMoot }) => status !== "DONE" && !isMoot)
+  const [toDo, { contactName, contactPhone }] = await Promise.all([loadPublishedToDo(eventId), loadBranding(event)])
   const byName = new Intl.Collator(when.locale)
   const sheets = ids
     .sort((a, b) => byName.compare(nameOf(a), nameOf(b)))
