@@ -3,6 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { leaveIdOf } from "../rules/record"
 import { type ChangeRecord, recordFormat } from "../schema/record"
 
 export type ChangeHead = {
@@ -12,6 +13,8 @@ export type ChangeHead = {
   byName: string
   undoneAt: Date | null
   undoneByName: string | null
+  /** True if its leave has ended otherwise than by an undo, and no other leave has replaced it. */
+  hasReturned: boolean
   /** The newest version that tells of it; null when it was not to be published. */
   version: {
     id: string
@@ -46,9 +49,21 @@ export async function changesOf(
     omit: { snapshot: true },
     orderBy: [{ proposedAt: "desc" }, { id: "desc" }],
   })
-  const changes = rows.map(({ record, ...row }) => ({
+  const opened = rows.map((row) => ({ ...row, record: recordFormat.open(row.record) }))
+  const ended = await db().presence.findMany({
+    where: { id: { in: opened.flatMap(({ record }) => leaveIdOf(record) ?? []) }, endedAt: { not: null } },
+    select: {
+      id: true,
+      returnedAt: true,
+      participation: { select: { presence: { where: { decision: "APPROVED", endedAt: null }, select: { id: true } } } },
+    },
+  })
+  const returnedIds = ended
+    .filter(({ returnedAt, participation }) => returnedAt || participation.presence.length === 0)
+    .map(({ id }) => id)
+  const changes = opened.map((row) => ({
     ...row,
-    record: recordFormat.open(record),
+    hasReturned: !row.undoneAt && returnedIds.some((id) => id === leaveIdOf(row.record)),
     version: versions.find(({ lateChangeIds }) => lateChangeIds.includes(row.id)) ?? null,
   }))
   return { event: access.event, changes }

@@ -96,7 +96,9 @@ async function loadUnpublishedReturns(
     ({ away, cancelled, endsAt }) => away?.length && !cancelled && endsAt && new Date(endsAt) > now,
   )
   if (missed.length === 0) return []
-  const where = { participation: { eventId: event.id }, returnedAt: { not: null } }
+  // Leave that ends before it has begun has no time of return.
+  const OR = [{ returnedAt: { not: null } }, { decision: "APPROVED" as const, endedAt: { not: null } }]
+  const where = { participation: { eventId: event.id }, OR }
   const rows = await tx.presence.findMany({ where, select: { participationId: true } })
   if (rows.length === 0) return []
   const returned = new Set(rows.map(({ participationId }) => participationId))

@@ -33,7 +33,7 @@ export default async function ChangeRecordsPage({ params }: Props) {
       <Panel>
         {found.changes.length === 0 ? <EmptyState title={t("record.none")}>{t("record.noneBody")}</EmptyState> : null}
         <ul className="m-0 list-none p-0">
-          {found.changes.map(({ id, record, at, byName, undoneAt }) => (
+          {found.changes.map(({ id, record, at, byName, undoneAt, hasReturned }) => (
             <li
               key={id}
               className="flex flex-wrap items-baseline gap-x-3 border-line-2 border-b px-4 py-2.5 last:border-b-0"
@@ -46,6 +46,7 @@ export default async function ChangeRecordsPage({ params }: Props) {
               </Link>
               <span className="text-[14px] text-ink-2">{t("touched", { count: record.meetings.length })}</span>
               {undoneAt ? <Badge>{t("record.undoDone")}</Badge> : null}
+              {hasReturned ? <Badge tone="pine">{t("record.returned")}</Badge> : null}
               <span className="ml-auto text-[14px] text-ink-2">
                 {t("record.lead", { time: momentLabel(at, found.event.zone, locale), by: byName })}
               </span>
