@@ -15,6 +15,8 @@ type Choice = Candidate | string | null | undefined
 type PickerProps = Pick<OfferInput, "from" | "pasted" | "takesTyped" | "takesNew"> & {
   label: string
   hideLabel?: boolean
+  /** For a narrow field: the unit and post of what is chosen are left to its tooltip. */
+  showsNamesOnly?: boolean
   /** The name for screen readers, where several fields have one label. */
   "aria-label"?: string
   hint?: ReactNode
@@ -102,7 +104,13 @@ export function Picker(props: PickerProps) {
             many && "flex-wrap",
           )}
         >
-          <Tags id={`${control.id}-chosen`} chosen={chosen} marksNew={!props.outsider} onRemove={remove} />
+          <Tags
+            id={`${control.id}-chosen`}
+            chosen={chosen}
+            marksNew={!props.outsider}
+            showsNamesOnly={props.showsNamesOnly}
+            onRemove={remove}
+          />
           <input
             {...control}
             {...offer.handlers}
@@ -177,9 +185,15 @@ function Sent({ name, values }: { name?: string; values: readonly string[] }) {
   return sent.map((value) => <input key={value} type="hidden" name={name} value={value} />)
 }
 
-type TagsProps = { id: string; chosen: readonly Candidate[]; marksNew: boolean; onRemove: (gone: Candidate) => void }
+type TagsProps = {
+  id: string
+  chosen: readonly Candidate[]
+  marksNew: boolean
+  showsNamesOnly?: boolean
+  onRemove: (gone: Candidate) => void
+}
 
-function Tags({ id, chosen, marksNew, onRemove }: TagsProps) {
+function Tags({ id, chosen, marksNew, showsNamesOnly, onRemove }: TagsProps) {
   const t = useTranslations("directory.picker")
   if (chosen.length === 0) return null
   return (
@@ -192,7 +206,7 @@ function Tags({ id, chosen, marksNew, onRemove }: TagsProps) {
             className="inline-flex min-w-0 max-w-full items-center rounded-sm bg-paper-3 text-sm"
           >
             <span title={text} className="truncate pl-2">
-              {text}
+              {showsNamesOnly ? choice.name : text}
             </span>
             <button
               type="button"

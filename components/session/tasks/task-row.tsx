@@ -36,6 +36,7 @@ export function TaskRow({ task, scene: { zone, now, editable, staff, actions }, 
             eventId={task.eventId}
             label={t("ownerOf", { title: task.title })}
             hideLabel
+            showsNamesOnly
             empty={t("noOwner")}
             from={staff}
             value={[task.ownerId]}

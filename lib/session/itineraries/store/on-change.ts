@@ -3,6 +3,7 @@ import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { accept } from "@/lib/kernel/outcome"
 
 const say = wordsOf("itineraries")
@@ -10,7 +11,8 @@ const say = wordsOf("itineraries")
 /** Personal pages and calendars follow the published version by themselves. This says how. */
 const calendars: Responder = {
   title: () => say((t) => t("onChange.title")),
-  async answer({ what, absence, subject: { name }, meetings: { length: count } }) {
+  async answer({ what, absence, subject: { name }, meetings: { length: count } }, tx) {
+    if ((await loadLinkAddress(tx)) === null) return { lines: [] }
     const key = absence ? "away" : what === "joins" ? what : "moved"
     return { lines: count > 0 ? [{ key, words: say((t) => t(`onChange.${key}`, { name, count })) }] : [] }
   },

@@ -9,10 +9,12 @@ import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { resolveLocalTime } from "@/lib/kernel/clock-change"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Sentence } from "@/lib/kernel/sentence"
 import { instantOf } from "@/lib/kernel/zoned"
 import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { rearrangedWithoutRoom } from "@/lib/schedule/arrangement/queries/without-room"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { Before } from "../rules/before"
@@ -122,8 +124,15 @@ export async function newPlaces(
   const change = { event: before.event, before: start, after, moved: moved.meetings, what: happened.what, lastDay }
   const warnings = [...(read ? await clashesOf(change, read, tx) : []), ...replaced]
   const offers = { by, title: title(), lines: moved.offers ?? [] }
+  const own = places.find(({ meetingId }) => meetingId === subject.id)
+  const parentId = (id: string): string | null | undefined => plans.find((meeting) => meeting.id === id)?.parentId
+  const { length: count } = places.filter(
+    ({ meetingId, was }) => was.from === own?.was.from && parentId(meetingId) === parentId(subject.id),
+  )
+  const name =
+    count > 1 ? wordsFor(officeLocale(), "lateChange")("record.parallel", { title: subject.name, count }) : subject.name
   return {
-    subject,
+    subject: { ...subject, name },
     places,
     nowhere: moved.nowhere,
     cancelled: (moved.cancelled ?? []).map(touchedOf),

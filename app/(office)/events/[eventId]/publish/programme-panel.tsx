@@ -16,11 +16,13 @@ const ACTIONS = { create: createFeedAction, revoke: revokeFeedAction }
 export async function ProgrammePanel({ actor, eventId }: { actor: Actor; eventId: string }) {
   const subject = { kind: "PROGRAMME", subjectId: eventId } as const
   const [links, t] = await Promise.all([feedLinksOf(actor, subject), getTranslations("exchange")])
-  if (!links) return null
+  const address = await loadLinkAddress()
+  // A link that exists can still be revoked.
+  if (!links || (address === null && links.length === 0)) return null
   const choices = await loadProgrammeChoices(eventId)
   return (
     <Panel title={t("feeds.open.PROGRAMME")}>
-      <FeedLinks subject={subject} links={links} origin={(await loadLinkAddress()) ?? baseUrl()} actions={ACTIONS} />
+      <FeedLinks subject={subject} links={links} origin={address ?? baseUrl()} actions={ACTIONS} />
       {choices ? (
         <div className="border-line border-t px-4 py-3">
           <ActionForm
