@@ -95,7 +95,7 @@ test.each([
   expect(await forum.unpublished()).toEqual([])
 })
 
-test("a new speaker waits to be told, and is at no other session and in no head count", async () => {
+test("a new speaker waits to be told, and is at no other session but that day's meal", async () => {
   const forum = await setUp()
   await forum.create({
     newPeople: [
@@ -107,10 +107,10 @@ test("a new speaker waits to be told, and is at no other session and in no head 
   await forum.create({ title: "Posters", day: FRIDAY })
   expect(await forum.billed()).toEqual(["SPEAKER Cy Marsh", "MODERATOR Di Park"])
   await forum.publish()
-  expect(await forum.schedule("Cy Marsh")).toEqual(["Maps"])
+  expect(await forum.schedule("Cy Marsh")).toEqual(["Maps", "Dinner"])
   expect(await forum.schedule("Ann Lee")).toEqual(["Maps", "Dinner", "Posters"])
   const { snapshot } = await latestPublished(db(), forum.eventId)
-  expect(snapshot.meetings.find(({ title }) => title === "Dinner").attend).toHaveLength(2)
+  expect(snapshot.meetings.find(({ title }) => title === "Dinner").attend).toHaveLength(4)
   const waiting = (await waitingLines(NOW)).map(({ participationId }) => participationId)
   expect(waiting).toContain(await forum.idOf("Cy Marsh"))
   expect((await ownPart(await forum.delegateOf("Cy Marsh"))).programme.map(({ title }) => title)).toEqual(["Posters"])
