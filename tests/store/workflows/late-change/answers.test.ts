@@ -263,7 +263,9 @@ it("leaves no task for cards that nobody has moved when a published leave is und
   const count = () => db().task.count({ where: { eventId, oneOff: true } })
   const { changeId } = await carryOut(leave("赵四"))
   expect(await count()).toBe(1)
-  await undo(changeId)
+  const { versionId } = await undo(changeId)
+  expect(await count(), "the leave is still published").toBe(1)
+  accepted(await confirmUrgent(session.checker, versionId ?? "", later(10)))
   expect(await count()).toBe(0)
 })
 

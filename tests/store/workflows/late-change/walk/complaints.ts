@@ -252,7 +252,11 @@ export async function wronglyTold(
     if (own.length === 0 && touched.includes(id) && !death && !hasLeft && !isRenamedTeller(before, after, id))
       complaints.push({ text: `${name} was not told` })
     // An undo deletes the task of moving cards, and tells its owner.
-    if (own.some(({ text }) => !text.includes("不再由您办理 · 调整桌牌")) && (death || !mayHear.includes(id)))
+    const others = own.filter(({ text }) => !text.includes("不再由您办理 · 调整桌牌"))
+    // Staff hear of the moved meetings of their day.
+    const isStaffNews = ({ text }: Message): boolean =>
+      text.includes("请工作人员留意") && !isDeepStrictEqual(before.meetings, after.meetings)
+    if (!others.every(isStaffNews) && (death || !mayHear.includes(id)))
       complaints.push({ text: `${name} was told for nothing: ${own[0].text}` })
   }
   return complaints
