@@ -7,6 +7,7 @@ import { seatingSettings } from "@/lib/seating/schema"
 import { adjustSeats, loadSettledPlan, type SettledPlan } from "@/lib/seating/store/adjust"
 import { arrangeSeats } from "@/lib/seating/store/arrange"
 import { writePlan } from "@/lib/seating/store/plan"
+import { assignsSeats } from "../queries/meeting"
 import { BY_RANK } from "../rules/seating-defaults"
 
 /** `after`: the meeting whose way of seating a new plan keeps. `settled`: the plan before the change, if its seats were settled. */
@@ -19,12 +20,17 @@ export async function dropSeats(tx: Tx, eventId: string, meetingId: string): Pro
   await forgetSteps(tx, eventId, plan.id)
 }
 
-/** Seats everybody by rank, in the room's own hall. Settled and locked seats stay, unless the room is another. */
+/** Seats everybody by rank, in the room's own hall. Settled and locked seats stay, unless the room is another. Free seating stays free. */
 export async function seatByRank(
   tx: Tx,
   actor: UserActor,
   { eventId, meetingId, roomId, after, settled }: Seated,
 ): Promise<Outcome<unknown>> {
+  const meeting = await tx.meeting.findUniqueOrThrow({
+    where: { id: meetingId },
+    select: { id: true, freeSeating: true },
+  })
+  if (!(await assignsSeats(tx, meeting))) return accept(null)
   const own = await tx.seatingPlan.findUnique({ where: { meetingId }, include: { hall: { select: { roomId: true } } } })
   if (own?.hall.roomId === roomId && settled?.plan.id === own.id) return adjustSeats(tx, actor, eventId, settled)
   const model = own ?? (after ? await tx.seatingPlan.findUnique({ where: { meetingId: after } }) : null)
