@@ -112,7 +112,8 @@ export type HoldInput = z.output<typeof holdInput>
 
 export const meetingInput = z.object({ meetingId: idInput })
 const seen = { ...meetingInput.shape, revision: z.int32() }
-export const correctInput = meetingForm.extend({ ...seen, ...repeats, scope })
+/** `tasksTo`: who takes the open tasks of those whom the edit removes, as an owner is chosen for a task. Without it they keep them. */
+export const correctInput = meetingForm.extend({ ...seen, ...repeats, scope, tasksTo: z.string().max(100).optional() })
 export type CorrectInput = z.output<typeof correctInput>
 /** `reader`: only the messages to people whose name contains it. */
 export const reviewCorrectionInput = correctInput.extend({ reader: z.string().trim().max(50).default("") })

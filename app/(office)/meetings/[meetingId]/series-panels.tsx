@@ -31,12 +31,11 @@ export async function SeriesDates({ actor, meetingId }: Props): Promise<ReactNod
   ])
   const { zone } = small.event
   const repeat = repeatOfRule(series.rule)
-  const next = series.dates.find(({ from, isCancelled }) => from > toMinutes(now) && !isCancelled)
   const shown = series.dates.filter(
     ({ to }, at) => to > toMinutes(now) || series.dates.slice(0, at + 2).some(({ id }) => id === meetingId),
   )
-  const change = small.mayRun && next && (
-    <LinkButton size="sm" href={`/meetings/${next.id}/edit?scope=all`}>
+  const change = small.mayRun && series.currentId && (
+    <LinkButton size="sm" href={`/meetings/${series.currentId}/edit?scope=all`}>
       {t("change")}
     </LinkButton>
   )

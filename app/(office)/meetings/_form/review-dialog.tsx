@@ -4,6 +4,7 @@ import { useLocale, useTranslations } from "next-intl"
 import { type ReactElement, type ReactNode, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
+import { SelectField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { textIn } from "@/lib/kernel/worded"
 import type { CorrectionReview } from "@/lib/workflows/editing/store/review-correction"
@@ -15,6 +16,8 @@ export type ReviewDialogProps = {
   busy: boolean
   /** Asks for the messages to people of this name. */
   onReader: (name: string) => void
+  tasksTo: string
+  onHeir: (id: string) => void
   onConfirm: () => void
   onClose: () => void
 }
@@ -37,6 +40,8 @@ export function ReviewDialog({
   review,
   busy,
   onReader,
+  tasksTo,
+  onHeir,
   onConfirm,
   onClose,
   dates,
@@ -45,7 +50,7 @@ export function ReviewDialog({
   const own = useTranslations("smallMeetings.review")
   const locale = useLocale()
   const [name, setName] = useState("")
-  const { changes, consequences, messages, checkerName, waitsForRoom } = review
+  const { changes, consequences, messages, checkerName, waitsForRoom, leftTasks, heirs } = review
   const work = new Set(consequences.flatMap(({ lines }) => lines.map((line) => textIn(line, locale))))
   return (
     <Dialog
@@ -65,6 +70,17 @@ export function ReviewDialog({
       <div className="flex flex-col gap-4">
         {waitsForRoom ? <Callout tone="amber" title={own("waitsForRoom")} /> : null}
         <Lines title={t("changes")} lines={dates > 0 ? [...changes, own("dates", { count: dates })] : changes} />
+        <Lines title={own("leftTasks")} lines={leftTasks} />
+        {leftTasks.length > 0 ? (
+          <SelectField label={own("tasksTo")} value={tasksTo} onChange={(event) => onHeir(event.target.value)}>
+            <option value="">{own("tasksStay")}</option>
+            {heirs.map((heir) => (
+              <option key={heir.id} value={heir.id}>
+                {heir.name}
+              </option>
+            ))}
+          </SelectField>
+        ) : null}
         <Lines title={t("work")} lines={[...work]} />
         <MessagesPanel
           messages={messages}

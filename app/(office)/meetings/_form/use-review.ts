@@ -18,6 +18,9 @@ type Reviewing = {
   /** Resolves to false when the edit would be refused. */
   readonly open: () => Promise<boolean>
   readonly findReader: (name: string) => void
+  /** Who takes the tasks of those who are removed; "" = they keep them. */
+  readonly tasksTo: string
+  readonly chooseHeir: (id: string) => void
   readonly close: () => void
 }
 
@@ -28,10 +31,11 @@ export function useReview(input: Input): Reviewing {
     quiet: true,
     previews: true,
   })
+  const [tasksTo, setTasksTo] = useState("")
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => () => clearTimeout(timer.current), [])
-  const search = async (reader: string): Promise<void> => {
-    const outcome = await run({ ...input, reader })
+  const reload = async (change: Partial<Input>): Promise<void> => {
+    const outcome = await run({ ...input, tasksTo, ...change })
     if (outcome?.ok) setReview((shown) => shown && outcome.value)
   }
   return {
@@ -45,9 +49,15 @@ export function useReview(input: Input): Reviewing {
     },
     findReader: (name) => {
       clearTimeout(timer.current)
-      timer.current = setTimeout(() => void search(name), QUIET)
+      timer.current = setTimeout(() => void reload({ reader: name }), QUIET)
+    },
+    tasksTo,
+    chooseHeir: (id) => {
+      setTasksTo(id)
+      void reload({ tasksTo: id })
     },
     close: () => {
+      setTasksTo("")
       clearTimeout(timer.current)
       clear()
       setReview(null)

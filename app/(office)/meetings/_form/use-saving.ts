@@ -56,7 +56,7 @@ export function useSaving({
   const [isSaved, setSaved] = useState(false)
   const { meetingId = "", revision = 0 } = corrects ?? {}
   const reviewing = useReview({ ...form, ...repeats, showsQuestions: true, meetingId, revision })
-  const { review } = reviewing
+  const { review, tasksTo } = reviewing
   const save = async (typed: MeetingForm, given?: Editing): Promise<Outcome<{ href: string; words: string }>> => {
     const values = { ...typed, ...repeats, showsQuestions: true }
     if (isBooking) {
@@ -69,7 +69,7 @@ export function useSaving({
     }
     if (corrects) {
       const editing = given && { ...given, agreed: given.agreed ?? review?.agreed }
-      const corrected = await correctMeetingAction({ ...values, meetingId, revision }, editing)
+      const corrected = await correctMeetingAction({ ...values, meetingId, revision, tasksTo }, editing)
       return corrected.ok
         ? {
             ...corrected,
@@ -118,6 +118,8 @@ export function useSaving({
       review,
       busy: isSaving,
       onReader: reviewing.findReader,
+      tasksTo,
+      onHeir: reviewing.chooseHeir,
       onConfirm: confirm,
       onClose: reviewing.close,
     },

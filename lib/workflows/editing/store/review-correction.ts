@@ -1,9 +1,17 @@
 import type { z } from "zod"
+import type { EventHead } from "@/lib/core/events/schema"
+import { dayText } from "@/lib/core/guest-list/rules/words"
 import { collectMessageKeys } from "@/lib/core/notices/store/written-keys"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
+import type { Prisma } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Consequences } from "@/lib/kernel/editing"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
+import { shortDay } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
 import { collectConsequences, digestOf, merged } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { settleEntries } from "@/lib/session/invitations/store/waiting-entries"
@@ -12,6 +20,9 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { loadSeries } from "@/lib/session/series/queries/series"
+import { isHeld } from "@/lib/session/series/rules/dates"
+import type { HeldDate } from "@/lib/session/series/schema"
+import { unlistedId } from "@/lib/session/tasks/schema/choices"
 import { publish } from "@/lib/workflows/publishing/store/publish"
 import { loadMessages } from "@/lib/workflows/review/queries/messages"
 import { findParts, PlanPair } from "@/lib/workflows/review/rules/compare"
@@ -24,6 +35,9 @@ import { tryEdit } from "./edit-plan"
 
 export type CorrectionReview = {
   readonly changes: readonly string[]
+  /** The open tasks of those whom the edit removes, in words, and who could take them. */
+  readonly leftTasks: readonly string[]
+  readonly heirs: readonly { readonly id: string; readonly name: string }[]
   readonly consequences: Consequences["parts"]
   /** Sent with the save, so that it does not ask about the consequences again. */
   readonly agreed: string
@@ -52,6 +66,70 @@ function describeChanges(was: PlanSnapshot, is: PlanSnapshot, locale: Locale): s
   return [...new Set(sentences)]
 }
 
+const ATTENDS: Prisma.ParticipationWhereInput = { category: { in: ["DEPUTY", "OBSERVER", "INVITED"] }, ...ON_LIST }
+
+/** Call it before the edit. After the edit, its result says which open tasks belonged to somebody who has been removed. */
+async function watchTasks(
+  tx: Tx,
+  actor: UserActor,
+  event: EventHead,
+  eventIds: readonly string[],
+  locale: Locale,
+): Promise<() => Promise<Pick<CorrectionReview, "leftTasks" | "heirs">>> {
+  const tasks = await tx.task.findMany({
+    where: { eventId: { in: [...eventIds] }, status: { not: "DONE" }, owner: ATTENDS },
+    select: {
+      title: true,
+      ownerId: true,
+      event: { select: { startsOn: true } },
+      owner: { select: { person: { select: { name: true } } } },
+    },
+    orderBy: [{ event: { startsOn: "asc" } }, { id: "asc" }],
+  })
+  return async () => {
+    const attendees = await tx.participation.findMany({
+      where: { ...ATTENDS, OR: [{ eventId: event.id }, { id: { in: tasks.flatMap(({ ownerId }) => ownerId ?? []) } }] },
+      select: { id: true, eventId: true, person: { select: { id: true, name: true, isPlaceholder: true } } },
+      orderBy: { listNumber: "asc" },
+    })
+    const t = wordsFor(locale, "smallMeetings")
+    const leftTasks = tasks
+      .filter(({ ownerId }) => !attendees.some(({ id }) => id === ownerId))
+      .map(({ title, owner, event: { startsOn } }) =>
+        t("review.leftTask", { title, name: owner?.person.name ?? "", day: dayText(startsOn, locale) }),
+      )
+    const others = attendees
+      .filter(({ eventId, person }) => eventId === event.id && !person.isPlaceholder && person.name !== actor.name)
+      .map(({ person }) => ({ id: unlistedId("person", person.id), name: person.name }))
+    return {
+      leftTasks,
+      heirs: leftTasks.length > 0 ? [{ id: unlistedId("user", actor.id), name: actor.name }, ...others] : [],
+    }
+  }
+}
+
+const loadDates = async (tx: Tx, eventId: string): Promise<HeldDate["meeting"][]> =>
+  (await loadSeries(tx, eventId))?.dates.filter(isHeld).map(({ meeting }) => meeting) ?? []
+
+/** The dates that a series gains and loses. */
+function describeDates(
+  was: readonly HeldDate["meeting"][],
+  is: readonly HeldDate["meeting"][],
+  zone: string,
+  locale: Locale,
+): string[] {
+  const t = wordsFor(locale, "smallMeetings")
+  const missingFrom = (some: typeof was, others: typeof was): string[] =>
+    some
+      .filter(({ id, isCancelled }) => !isCancelled && !others.some((other) => other.id === id && !other.isCancelled))
+      .map(({ from }) => shortDay(fromMinutes(from), zone, locale))
+  const [added, dropped] = [missingFrom(is, was), missingFrom(was, is)]
+  return [
+    ...(added.length > 0 ? [t("review.addedDates", { days: listed(added, locale) })] : []),
+    ...(dropped.length > 0 ? [t("review.droppedDates", { days: listed(dropped, locale) })] : []),
+  ]
+}
+
 /** What saving the edit form would change, do and send, also once a checker has approved it. Saves nothing. Refusals: those of saving. */
 export const reviewCorrection = (
   actor: UserActor,
@@ -67,9 +145,13 @@ export const reviewCorrection = (
       const keys = collectMessageKeys(tx)
       const known = await smallMeetingFor(actor, input.meetingId, tx)
       const sent = known && (await latestPublished(tx, known.event.id))
+      const isOfSeries = input.scope !== undefined && input.scope !== "one"
+      const datesBefore = known && isOfSeries ? await loadDates(tx, known.event.id) : []
+      const eventIds = datesBefore.map(({ eventId }) => eventId)
+      const readTasks = known && (await watchTasks(tx, actor, known.event, [known.event.id, ...eventIds], locale))
       return async () => {
         const small = await smallMeetingFor(actor, input.meetingId, tx)
-        if (!small) throw new Error("A meeting that was just corrected is gone.")
+        if (!small || !readTasks) throw new Error("A meeting that was just corrected is gone.")
         const { event, meeting, bodyId } = small
         const agreed = digestOf(consequences)
         const where = { eventId: event.id, status: "PROPOSED" as const }
@@ -77,11 +159,15 @@ export const reviewCorrection = (
         const proposed = waitsForRoom ? null : await tx.planVersion.findFirst({ where, select: { id: true } })
         const checker = proposed && (await checkerFor(tx, bodyId, actor.id))
         if (proposed) await publish(tx, actor, event, proposed.id, now, null)
-        const dates = input.scope && input.scope !== "one" ? (await loadSeries(tx, event.id))?.dates : undefined
-        for (const id of dates?.flatMap((date) => date.meeting?.eventId ?? []) ?? [event.id])
+        const dates = isOfSeries ? await loadDates(tx, event.id) : []
+        for (const id of isOfSeries ? dates.map(({ eventId }) => eventId) : [event.id])
           await settleEntries(tx, { ...event, id }, now)
+        const changes = sent
+          ? describeChanges(sent.snapshot, planFormat.freeze(await draftPlan(tx, event)), locale)
+          : []
         return {
-          changes: sent ? describeChanges(sent.snapshot, planFormat.freeze(await draftPlan(tx, event)), locale) : [],
+          changes: [...changes, ...describeDates(datesBefore, dates, event.zone, locale)],
+          ...(await readTasks()),
           consequences: merged(consequences),
           agreed,
           messages: await loadMessages(tx, keys, reader, now),

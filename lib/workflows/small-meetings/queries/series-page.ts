@@ -13,6 +13,8 @@ export type SeriesHead = {
   readonly rule: string
   /** How many dates each scope has, cancelled ones included. None once this date has begun. */
   readonly counts: Readonly<Record<Exclude<SeriesScope, "one">, number>> | null
+  /** The first date to come that has the usual hours, room and people of the last. A change of the series starts from it. */
+  readonly currentId: string | undefined
   readonly dates: readonly (Pick<HeldDate["meeting"], "id" | "eventId" | "from" | "to" | "place" | "isCancelled"> & {
     readonly isException: boolean
   })[]
@@ -51,8 +53,18 @@ export async function seriesOfMeeting(
       }
     })
     .sort((a, b) => a.from - b.from)
+  const coming = series.dates
+    .filter(isHeld)
+    .filter(({ meeting }) => !meeting.isCancelled && meeting.from > toMinutes(now))
+    .filter(({ meeting }) => known.some(({ id }) => id === meeting.eventId))
+  const usual = coming.filter((date) => !hasOwnTime(date, event.zone) && !hasOwnRoom(date))
+  const customsOf = ({ startsLocal, minutes, roomId, meeting }: HeldDate): string =>
+    [startsLocal.slice(10), minutes, roomId, ...meeting.personIds.toSorted()].join()
+  const last = usual.at(-1)
+  const current = last ? usual.find((date) => customsOf(date) === customsOf(last)) : coming[0]
   return {
     rule: series.rule,
+    currentId: current?.meeting.id,
     dates,
     counts: inScope("one") > 0 ? { following: inScope("following"), all: inScope("all") } : null,
   }

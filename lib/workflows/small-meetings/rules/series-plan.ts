@@ -43,11 +43,12 @@ export type PlannedDate = {
   readonly isOff: boolean
 }
 
-/** `dropped`: the dates that the series no longer has. */
+/** `dropped`: the dates that the series no longer has. `resting`: those that it lost earlier, and that can come back. */
 export type SeriesPlan = {
   readonly rule: string
   readonly dates: readonly PlannedDate[]
   readonly dropped: readonly SeriesDate[]
+  readonly resting: readonly HeldDate[]
 }
 
 const tooMany = (count: number): Outcome<never> =>
@@ -66,7 +67,7 @@ export function planNewSeries(form: SeriesFields, calendar: Calendar): Outcome<S
     roomId,
     isOff: false,
   }))
-  return accept({ rule: withoutEnd(rule), dates, dropped: [] })
+  return accept({ rule: withoutEnd(rule), dates, dropped: [], resting: [] })
 }
 
 /** The dates that a change of `edited` reaches, dropped ones included. Those that have begun stay as they are. */
@@ -167,7 +168,8 @@ export function planSeriesChange(
     }
   })
   const dropped = present.filter((date) => !dates.some(({ was }) => was === date))
-  return accept({ rule: withoutEnd(rule), dates, dropped })
+  const resting = reached.filter(isHeld).filter((date) => date.isDropped && !dates.some(({ was }) => was === date))
+  return accept({ rule: withoutEnd(rule), dates, dropped, resting })
 }
 
 /** False for a date that is off, or that keeps the time and room which it has. */

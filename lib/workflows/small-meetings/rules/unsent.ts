@@ -17,9 +17,11 @@ const contentOf = ({ meetings, people, rooms, seating }: PlanSnapshot) => ({
   seats: Object.fromEntries(seating.flatMap(({ seats }) => seats.map((seat) => [seat.participationId, seat]))),
 })
 
-/** Whether the plan as it stands says anything else than a frozen one. */
+const isCalledOff = ({ meetings }: PlanSnapshot): boolean => meetings[0]?.cancelled === true
+
+/** Whether the plan as it stands says anything else than a frozen one. A meeting that stays cancelled has no news. */
 export const differsFrom = (frozen: PlanSnapshot, current: PlanSnapshot): boolean =>
-  !isSame(contentOf(frozen), contentOf(planFormat.freeze(current)))
+  !(isCalledOff(frozen) && isCalledOff(current)) && !isSame(contentOf(frozen), contentOf(planFormat.freeze(current)))
 
 /** The plan without these attendees, their leave and their seats. */
 const withoutLeave = (plan: PlanSnapshot, awayIds: ReadonlySet<string>): PlanSnapshot => ({

@@ -7,8 +7,22 @@ import type { SmallMeeting } from "../queries/meeting"
 import { type Announced, NOBODY_TOLD, openMeeting, passOnLast } from "./announce"
 import { asUndoStep } from "./record-step"
 import { closeUpAfter, numberAgain } from "./renumber"
+import { secureRoom } from "./write-meeting"
 
 type Seen = { meetingId: string; revision: number }
+
+/** A series may have given a cancelled date a time or room that nobody has been asked for. */
+async function secureChangedRoom(
+  tx: Tx,
+  actor: UserActor,
+  { id: meetingId, eventId, roomId, startsAt, endsAt }: SmallMeeting["meeting"],
+  now: Date,
+): Promise<void> {
+  if (!roomId || !startsAt || !endsAt) return
+  const room = await tx.room.findFirst({ where: { id: roomId, needsApproval: true }, select: { keeperId: true } })
+  if (room && (await tx.roomConfirmation.count({ where: { meetingId, roomId, startsAt, endsAt } })) === 0)
+    await secureRoom(tx, actor, { eventId, meetingId }, room.keeperId, now)
+}
 
 /** Cancels or restores a locked meeting, with its room and its number. Tells nobody. */
 export async function writeCancelled(
@@ -20,7 +34,9 @@ export async function writeCancelled(
 ): Promise<Outcome<unknown>> {
   const input = { eventId: meeting.eventId, meetingId: meeting.id, revision }
   const written = await (cancelled ? cancelMeeting(actor, input, now) : restoreMeeting(actor, input))
-  if (!written.ok || !bodyId) return written
+  if (!written.ok) return written
+  if (!cancelled) await secureChangedRoom(tx, actor, meeting, now)
+  if (!bodyId) return written
   return (cancelled ? closeUpAfter : numberAgain)({ tx, actor, bodyId, now }, meeting)
 }
 

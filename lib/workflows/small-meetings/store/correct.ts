@@ -15,6 +15,7 @@ import { followAtOnce } from "@/lib/workflows/publishing/store/at-once"
 import type { SmallMeeting } from "../queries/meeting"
 import type { CorrectInput } from "../schema"
 import { type Announced, openMeeting, passOnCorrection } from "./announce"
+import { handOnTasks } from "./hand-on-tasks"
 import { eventColumns, numberFor, settledPeople } from "./read-form"
 import { asUndoStep } from "./record-step"
 import { writeMeeting } from "./write-meeting"
@@ -22,7 +23,8 @@ import { takesPart } from "./write-people"
 
 const CONTACT = ["contactName", "contactPhone"] as const
 
-type Correction = CorrectInput & { reseats?: boolean }
+/** `followsSeries`: the edit is carried over from another date, so a cancelled meeting takes it too. */
+type Correction = CorrectInput & { reseats?: boolean; followsSeries?: boolean }
 
 /** Writes the edit form into a locked meeting. Tells no attendee. */
 export async function writeCorrection(
@@ -32,10 +34,11 @@ export async function writeCorrection(
   input: Correction,
   now: Date,
 ): Promise<Outcome<null>> {
-  if (before.cancelledAt) return refuse({ code: "meeting_called_off" })
+  if (before.cancelledAt && !input.followsSeries) return refuse({ code: "meeting_called_off" })
   const endDay = input.endDay || input.day
   const hasNewDays = input.day !== event.startsOn || endDay > event.endsOn
-  const inTerm = hasNewDays ? await checkEventTerm(tx, event.id, input.day, endDay) : accept(null)
+  const inTerm =
+    hasNewDays && !before.cancelledAt ? await checkEventTerm(tx, event.id, input.day, endDay) : accept(null)
   if (!inTerm.ok) return inTerm
   const eventId = event.id
   const listed = await groupedPeople(eventId, tx)
@@ -48,7 +51,8 @@ export async function writeCorrection(
     { alsoIds: listed.map(({ personId }) => personId) },
   )
   if (!people.ok) return people
-  const number = await numberFor(tx, bodyId, input, eventId)
+  // A cancelled meeting has given its number away, and gets one when it is restored.
+  const number = before.cancelledAt ? accept(undefined) : await numberFor(tx, bodyId, input, eventId)
   if (!number.ok) return number
   const contact = { before: pick(event.settings, CONTACT), after: pick(input, CONTACT) }
   const subject = { kind: "event", id: eventId, title: input.title }
@@ -74,6 +78,9 @@ export async function writeCorrection(
   })
   const were = { from: before.startsAt && toMinutes(before.startsAt), to: before.endsAt && toMinutes(before.endsAt) }
   if (!written.ok) return written
+  const handed = input.tasksTo ? await handOnTasks(tx, actor, eventId, listed, input.tasksTo, now) : accept(null)
+  if (!handed.ok) return handed
+  if (before.cancelledAt) return accept(null)
   await followAtOnce({ tx, actor, event: { ...event, startsOn: input.day, endsOn: endDay }, now }, before.id, were)
   return accept(null)
 }

@@ -10,7 +10,7 @@ import { isSame } from "@/lib/kernel/same"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { counted } from "@/lib/platform/progress"
 import { loadSeries } from "@/lib/session/series/queries/series"
-import { isHeld } from "@/lib/session/series/rules/dates"
+import { hasOwnRoom, isHeld } from "@/lib/session/series/rules/dates"
 import { hasGoneOut, type SmallMeeting, smallMeetingFor } from "../queries/meeting"
 import { type JudgedPlan, loadSeriesPlan } from "../queries/series-plan"
 import { formOfMeeting } from "../queries/start"
@@ -25,7 +25,7 @@ import { holdMeeting } from "./hold"
 import { combined } from "./series-announce"
 import { loadNextForms, placeFields, saveDate } from "./series-dates"
 
-type Editing = { readonly tx: Tx; readonly actor: UserActor; readonly now: Date }
+type Editing = { readonly tx: Tx; readonly actor: UserActor; readonly now: Date; readonly tasksTo?: string }
 
 /** Changes of one series take turns, and lock it before any of its dates. Returns the meeting as it then is. */
 async function openSeries({ tx, actor }: Editing, meetingId: string): Promise<Outcome<SmallMeeting>> {
@@ -50,7 +50,7 @@ async function setCancelled(
 
 /** Saves another form for a date, unless it changes nothing. */
 async function rewrite(
-  { tx, actor, now }: Editing,
+  { tx, actor, now, tasksTo }: Editing,
   meetingId: string,
   change: (own: MeetingForm) => MeetingForm,
 ): Promise<Outcome<unknown>> {
@@ -59,7 +59,8 @@ async function rewrite(
   const own = await formOfMeeting(actor, opened.value, tx)
   const form = change(own)
   if (isSame({ places: [], ...own }, { places: [], ...form })) return opened
-  return writeCorrection(tx, actor, opened.value, { ...form, meetingId, revision: opened.value.meeting.revision }, now)
+  const { revision } = opened.value.meeting
+  return writeCorrection(tx, actor, opened.value, { ...form, meetingId, revision, tasksTo, followsSeries: true }, now)
 }
 
 /** Refusals that leave the notice of a new date for later. That date's page says why. */
@@ -150,15 +151,22 @@ async function writeDates(
   )) {
     await saveDate(tx, seriesId, date)
     const meeting = date.was?.meeting
-    if (date.isOff || !meeting) continue
-    const restored = meeting.isCancelled ? await setCancelled(editing, meeting.id, false) : accept(null)
+    if (!meeting) continue
+    const restored = meeting.isCancelled && !date.isOff ? await setCancelled(editing, meeting.id, false) : accept(null)
     if (!restored.ok) return restored
     const written = await rewrite(editing, meeting.id, (own) => ({
       ...carryEdit(own, edit),
       ...placeFields(date, zone),
     }))
     if (!written.ok) return written
-    modelId = meeting.id
+    if (!date.isOff) modelId = meeting.id
+  }
+  for (const date of plan.resting) {
+    const { roomId } = dates.at(-1)?.usual ?? date
+    await tx.seriesDate.update({ where: { id: date.id }, data: { roomId }, select: { id: true } })
+    const room = hasOwnRoom(date) ? {} : { roomId: roomId ?? "" }
+    const written = await rewrite(editing, date.meeting.id, (own) => ({ ...carryEdit(own, edit), ...room }))
+    if (!written.ok) return written
   }
   const fresh = dates.filter(({ was, isOff }) => !was && !isOff)
   const nextForm = fresh.length > 0 ? await loadNextForms(tx, actor, modelId) : null
@@ -178,7 +186,7 @@ export const correctDates = (actor: UserActor, input: CorrectInput, now: Date): 
   ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
     const { scope = "one", meetingId } = input
     if (scope === "one") return correctMeeting(actor, input, now)
-    const editing = { tx, actor, now }
+    const editing = { tx, actor, now, tasksTo: input.tasksTo }
     const opened = await openSeries(editing, meetingId)
     if (!opened.ok) return opened
     const eventId = opened.value.event.id

@@ -15,6 +15,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
 import { mayDecide } from "@/lib/schedule/bookings/policy"
@@ -56,7 +57,7 @@ const hasSlot = (row: Meeting | Booking | undefined, roomId: string | null, { fr
   Number(row.startsAt) === Number(fromMinutes(from)) &&
   Number(row.endsAt) === Number(fromMinutes(to))
 
-/** The time of the form, if the room may be had then. A time that the meeting or its booking has already is not judged again. */
+/** The time of the form, if the room may be had then. A time that the meeting or its booking has already is not judged, nor that of a cancelled meeting. */
 async function checkedSlot(
   tx: Tx,
   actor: UserActor,
@@ -66,14 +67,28 @@ async function checkedSlot(
   if (!typed.ok) return typed
   if (typed.value.from === null || typed.value.to === null) return refuse({ code: "bad_time" })
   const slot = { from: typed.value.from, to: typed.value.to }
-  if (form.roomId === "" && !(form.joinUrl ?? before?.joinUrl)) return refuse({ code: "no_room_or_link" })
+  if (form.roomId === "" && !before?.cancelledAt && !(form.joinUrl ?? before?.joinUrl))
+    return refuse({ code: "no_room_or_link" })
   const room = form.roomId === "" ? ONLINE : (await roomFacts([form.roomId], tx)).get(form.roomId)
   if (!room) return refuse({ code: "no_such_room" })
-  if (hasSlot(before ?? booking, form.roomId || null, slot)) return accept(slot)
+  if (before?.cancelledAt || hasSlot(before ?? booking, form.roomId || null, slot)) return accept(slot)
   const { ownDays, bookAhead } = await officeSettingsOf(tx)
   // A meeting that has begun may still end later than was planned.
   const minute = Math.min(toMinutes(now), before?.startsAt ? toMinutes(before.startsAt) : Infinity)
   return checkBookable(slot, { room, zone, ownDays, bookAhead, now: minute, chief: mayDecide(actor, room.keeperId) })
+}
+
+/** Approves the room if the actor may, or else asks for it. */
+export async function secureRoom(
+  tx: Tx,
+  actor: UserActor,
+  meeting: { eventId: string; meetingId: string },
+  keeperId: string | null,
+  now: Date,
+): Promise<void> {
+  if (mayDecide(actor, keeperId))
+    await grantRoom(tx, actor, meeting, { decidedById: actor.id, decidedByName: actor.name, decidedAt: now })
+  else await requestRoom(tx, actor, meeting, now)
 }
 
 /** The fields of the meeting. Its scope is whole categories, so that whoever joins the list later is expected too. */
@@ -179,11 +194,9 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   }
   if (room?.needsApproval && !hasSlot(before, room.id, slot.value)) {
     const wasGranted = booking?.status === "CONFIRMED" && hasSlot(booking, room.id, slot.value)
-    const own = { decidedById: actor.id, decidedByName: actor.name, decidedAt: now }
-    const { decidedById, decidedByName, decidedAt } = wasGranted ? booking : own
-    if (wasGranted || mayDecide(actor, room.keeperId ?? null))
-      await grantRoom(tx, actor, { eventId, meetingId }, { decidedById, decidedByName, decidedAt })
-    else await requestRoom(tx, actor, { eventId, meetingId }, now)
+    const decided = wasGranted && pick(booking, ["decidedById", "decidedByName", "decidedAt"])
+    if (decided) await grantRoom(tx, actor, { eventId, meetingId }, decided)
+    else await secureRoom(tx, actor, { eventId, meetingId }, room.keeperId ?? null, now)
   }
   if (hasSeats) {
     const seatsStay =

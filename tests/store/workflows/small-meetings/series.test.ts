@@ -8,11 +8,12 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { stampOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { reviewCorrection } from "@/lib/workflows/editing/store/review-correction"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { currentEventIds } from "@/lib/workflows/personal-page/queries"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
-import { previewInput } from "@/lib/workflows/small-meetings/schema"
+import { previewInput, reviewCorrectionInput } from "@/lib/workflows/small-meetings/schema"
 import { setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
 import { approveNotices } from "@/lib/workflows/small-meetings/store/series-announce"
 import { correctDates } from "@/lib/workflows/small-meetings/store/series-change"
@@ -297,4 +298,67 @@ test.each([
   const { meetingId } = accepted(await hold({ rule: "", ...form }))
   const { lines } = await meetingPageFor(admin, meetingId, "en", pass())
   expect(lines.map(({ area }) => area).filter((area) => area === "seats" || area === "cards")).toEqual(areas)
+})
+
+test.each([false, true])("a cancelled date takes the series' changes silently (seats: %s)", async (assignsSeats) => {
+  const office = await weeklyOffice()
+  const { people, rooms, on } = office
+  await office.sentSeries({ assignsSeats, joinUrl: "https://call.example.org/old" })
+  accepted(await office.cancel(await on("2027-03-15"), "one"))
+  await office.deliver()
+  const { eventId } = await on("2027-03-15")
+  const versions = await db().planVersion.count({ where: { eventId } })
+  const swap = { personIds: [people.Ann, people.Cy, people.Dee], without: [people.Bob] }
+  accepted(await office.edit(await on("2027-03-08"), "following", swap))
+  const place = { joinUrl: "https://call.example.org/new", roomId: rooms.Oak, to: "10:30" }
+  accepted(await office.edit(await on("2027-03-01"), "all", place))
+  await office.deliver()
+  expect(await db().planVersion.count({ where: { eventId } })).toBe(versions)
+  expect(await on("2027-03-15")).toMatchObject({ cancelledAt: expect.any(Date), roomId: rooms.Oak })
+
+  accepted(await office.restore(await on("2027-03-15"), "one"))
+  const mails = await office.deliver()
+  expect(namesOf(mails)).toEqual(["Ann", "Cy", "Dee"])
+  expect(JSON.stringify(mails)).not.toContain("example.org/old")
+  expect(expanded(office.invitations.Dee)).toEqual(await office.datesOf("Dee"))
+  expect(await office.datesOf("Dee")).toContain("2027-03-15T13:00:00.000Z/2027-03-15T14:30:00.000Z Stand-up @ Oak")
+  expect(await db().seatAssignment.count({ where: { plan: { meeting: { eventId } } } })).toBe(assignsSeats ? 3 : 0)
+})
+
+test("dates that come back with an extension have what changed meanwhile, and the review names them", async () => {
+  const office = await weeklyOffice()
+  const { people, rooms, on } = office
+  await office.sentSeries()
+  accepted(await office.cancel(await on("2027-03-29"), "following"))
+  accepted(await office.edit(await on("2027-03-01"), "all", { without: [people.Bob], roomId: rooms.Oak }))
+  const longer = { rule: "FREQ=WEEKLY;BYDAY=MO;COUNT=7" }
+  const input = reviewCorrectionInput.parse({
+    ...(await office.formOf(await on("2027-03-01"))),
+    scope: "all",
+    ...longer,
+  })
+  const { changes } = accepted(await reviewCorrection(office.admin, input, office.pass(), "en"))
+  expect(changes).toEqual([expect.stringMatching(/^Added dates: Mar 29, Apr 5,.* Apr 12$/)])
+  accepted(await office.edit(await on("2027-03-01"), "all", longer))
+  expect(await office.datesOf("Bob")).toEqual([])
+  expect((await shown(office)).map((line) => line.split(" ")[2])).toEqual(Array(7).fill("Oak"))
+})
+
+test("the review names the open tasks of somebody who is removed, and they can be handed on", async () => {
+  const office = await weeklyOffice()
+  const { people, on } = office
+  await office.sentSeries()
+  const { eventId, event } = await on("2027-03-15")
+  const ownerId = event.participations.find(({ personId }) => personId === people.Bob).id
+  const { id } = await db().task.create({ data: { eventId, ownerId, kind: "OTHER", title: "Order sandwiches" } })
+  const removal = { without: [people.Bob], scope: "following" }
+  const input = reviewCorrectionInput.parse({ ...(await office.formOf(await on("2027-03-08"))), ...removal })
+  const { leftTasks, heirs } = accepted(await reviewCorrection(office.admin, input, office.pass(), "en"))
+  expect(leftTasks).toEqual([expect.stringMatching(/^Bob: Order sandwiches \(.*Mar 15\)$/)])
+  expect(heirs.map(({ name }) => name)).toEqual([office.admin.name, "Ann", "Cy"])
+  accepted(await reviewCorrection(office.admin, { ...input, tasksTo: heirs[0].id }, office.pass(), "en"))
+  accepted(await office.edit(await on("2027-03-08"), "following", { ...removal, tasksTo: heirs[2].id }))
+  const task = await db().task.findUnique({ where: { id }, include: { owner: true } })
+  expect(task.owner).toMatchObject({ personId: people.Cy, category: "DEPUTY" })
+  expect(await db().participation.count({ where: { id: ownerId, category: "STAFF" } })).toBe(0)
 })
