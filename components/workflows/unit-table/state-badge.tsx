@@ -1,6 +1,7 @@
 import { useTranslations } from "next-intl"
 import type { ReactElement } from "react"
 import { Badge, type Tone } from "@/components/ui/badge"
+import { replyOf } from "@/lib/workflows/placeholders/rules/count-places"
 import type { Proposal } from "@/lib/workflows/placeholders/schema/paste"
 import type { PlaceRow, PlaceState } from "@/lib/workflows/placeholders/schema/place"
 
@@ -13,21 +14,25 @@ const TONES: Readonly<Record<PlaceState, Tone>> = {
   absent: "seal",
 }
 
-export function StateBadge({
-  row: { state, inPlaceOf, reason, request, isUnitPlace, isOnline },
-}: {
-  row: PlaceRow
-}): ReactElement {
+export function StateBadge({ row }: { row: PlaceRow }): ReactElement {
+  const { state, inPlaceOf, reason, request, isUnitPlace, isOnline } = row
+  const reply = replyOf(row)
   const t = useTranslations("unitTable")
   const documents = useTranslations("documents")
   const standsIn = inPlaceOf && state !== "leave" ? t("standsFor", { name: inPlaceOf }) : ""
-  const word = state === "substitute" ? standsIn : t(state === "named" && !isUnitPlace ? "invited" : `states.${state}`)
+  const word =
+    state === "substitute"
+      ? standsIn
+      : t(state !== "named" || isUnitPlace ? `states.${state}` : reply ? `replies.${reply}` : "invited")
+  const isUnanswered = state === "named" && !isUnitPlace && reply !== "coming"
   const note = [isOnline && documents("online"), state === "substitute" ? "" : standsIn, reason]
     .filter(Boolean)
     .join(" · ")
   return (
     <>
-      <Badge tone={request ? "amber" : TONES[state]}>{request ? t(`requests.${request.answer}`) : word}</Badge>
+      <Badge tone={request ? "amber" : isUnanswered ? "neutral" : TONES[state]}>
+        {request ? t(`requests.${request.answer}`) : word}
+      </Badge>
       {note ? <span className="block break-words text-ink-2 text-xs">{note}</span> : null}
     </>
   )

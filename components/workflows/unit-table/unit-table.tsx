@@ -7,7 +7,7 @@ import { classNames } from "@/components/ui/class-names"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { Segmented } from "@/components/ui/segmented"
 import { useAction } from "@/components/ui/use-action"
-import { hasSubstitute, owesName } from "@/lib/workflows/placeholders/rules/count-places"
+import { hasSubstitute, owesName, replyOf } from "@/lib/workflows/placeholders/rules/count-places"
 import type { PlaceChange } from "@/lib/workflows/placeholders/schema/changes"
 import type { PlaceRow } from "@/lib/workflows/placeholders/schema/place"
 import type { UnitTable as Table } from "@/lib/workflows/unit-table/queries/table"
@@ -25,9 +25,12 @@ import { useTableWork } from "./use-table-work"
 
 const FILTERS = {
   all: () => true,
+  coming: (row) => replyOf(row) === "coming",
+  silent: (row) => replyOf(row) === "silent",
   unnamed: owesName,
   substitute: hasSubstitute,
-  leave: ({ state, request }) => state === "leave" || request?.answer === "LEAVE",
+  leave: ({ state }) => state === "leave",
+  requests: ({ request }) => request !== null,
   absent: ({ state }) => state === "absent",
 } as const satisfies Record<string, (row: PlaceRow) => boolean>
 type Filter = keyof typeof FILTERS

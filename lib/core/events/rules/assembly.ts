@@ -1,5 +1,5 @@
 import { usesChineseScript } from "@/lib/kernel/locale"
-import { isCongressOffice, isInChina, officeLocale } from "@/lib/kernel/office-profile"
+import { isCongressOffice, isInChina, officeLocale, officeProfile } from "@/lib/kernel/office-profile"
 import { type EventHead, type EventSettings, type EventType, eventSettings, isSmallMeeting } from "../schema"
 
 /**
@@ -104,9 +104,10 @@ export function assemblyOf(event: Held): Assembly {
 
 export const eventTraits = (event: Held): AssemblyTraits => ASSEMBLIES[assemblyOf(event)]
 
-/** Whether a no counts without approval. */
+/** Whether a no counts without approval. A small meeting has no setting for it: only public offices approve leave from one. */
 export const takesDeclinesAtOnce = (event: Held): boolean =>
-  event.settings.declinesAtOnce && !isSmallMeeting(event) && !eventTraits(event).followsCongressRules
+  (isSmallMeeting(event) ? officeProfile().organisation === "other" : event.settings.declinesAtOnce) &&
+  !eventTraits(event).followsCongressRules
 
 /** Whether the event keeps days, questions and guests. */
 export const hasGuestList = (event: Held): boolean => eventTraits(event).hasOpenSessions && !isSmallMeeting(event)

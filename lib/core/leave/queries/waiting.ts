@@ -2,11 +2,9 @@ import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/wa
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import { isForOldTime } from "@/lib/core/notices/queries/said-about"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
 import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
-import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses } from "@/lib/kernel/listed"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -42,7 +40,6 @@ export const waiting: Waiting = async (input) => {
     FROM "Presence" said JOIN "Participation" pa ON pa.id = said."participationId" JOIN "Person" person ON person.id = pa."personId"
       LEFT JOIN "Meeting" m ON m.id = said."meetingId"
     WHERE said.decision = 'PENDING' AND said."endedAt" IS NULL AND pa."eventId" = ANY(${eventIds})
-      AND (num_nonnulls(said."meetingId", said."noticeId", said."from") > 0 OR NOT ${isForOldTime(Prisma.sql`pa."eventId"`)})
     ORDER BY said."saidAt", said.id`
   const byEvent = [...groupedBy(requests, ({ eventId }) => eventId)]
   return (await Promise.all(byEvent.map(([eventId, rows]) => itemsOf(input, eventId, rows)))).flat()

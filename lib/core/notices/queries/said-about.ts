@@ -25,9 +25,9 @@ function differsFromAnswered(codes: readonly string[], upTo: Prisma.Sql): Prisma
   ) END FROM (${moves}) counted)`
 }
 
-/** SQL condition: `said` is a yes or an undecided request for a small meeting at a time that is neither its present one nor that of version `upTo`. */
+/** SQL condition: `said` is a yes to a small meeting at a time that is neither its present one nor that of version `upTo`. */
 export const isForOldTime = (eventId: Prisma.Sql, upTo: Prisma.Sql = Prisma.sql`later.number`): Prisma.Sql =>
-  Prisma.sql`CASE WHEN (said.answer = 'ATTEND' OR said.decision = 'PENDING') AND (SELECT kind = 'meeting' FROM "Event" WHERE id = ${eventId})
+  Prisma.sql`CASE WHEN said.answer = 'ATTEND' AND (SELECT kind = 'meeting' FROM "Event" WHERE id = ${eventId})
   THEN ${differsFromAnswered(["time_changed"], upTo)} ELSE false END`
 
 const IS_FOR_OLD_TIME = isForOldTime(
@@ -37,7 +37,7 @@ const IS_FOR_OLD_TIME = isForOldTime(
 
 /**
  * SQL condition: `said` is what the recipient `r` of notice `n` answered. One answer serves all notices that ask about the
- * same: the event, a meeting, or what only this notice asks. A small meeting that moves to another time asks anew.
+ * same: the event, a meeting, or what only this notice asks. A small meeting that moves to another time asks those anew who said yes.
  */
 export const saidAbout = Prisma.sql`said."participationId" = r."participationId" AND said."endedAt" IS NULL AND CASE n."asksAbout"
   WHEN 'EVENT' THEN said."meetingId" IS NULL AND said."noticeId" IS NULL AND said."from" IS NULL AND NOT ${IS_FOR_OLD_TIME}

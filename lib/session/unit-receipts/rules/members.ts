@@ -10,7 +10,7 @@ type ReplyRow = Record<"participationId" | "authorName" | "presenceId" | "yields
   content: unknown
   adopted: boolean
 }
-/** `isForOldTime`: a yes or an undecided request that no longer counts as an answer. */
+/** `isForOldTime`: a yes that no longer counts as an answer. */
 export type AnswerRow = Pick<Said, "participationId" | "answer" | "decision" | "substituteName"> & {
   id: string
   isForOldTime?: boolean

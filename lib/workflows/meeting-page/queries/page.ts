@@ -16,6 +16,8 @@ import { loadErased } from "@/lib/session/itineraries/queries/erased"
 import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 import { MEETING_LINES } from "@/lib/workflows/nouns/answers/meeting-lines"
+import { loadPlaces } from "@/lib/workflows/placeholders/queries/places"
+import { countsText } from "@/lib/workflows/placeholders/rules/counts-text"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { EVENT_ROW, type ReadinessRow } from "@/lib/workflows/readiness/rules/board"
@@ -97,8 +99,24 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
     },
   })
   const words = findingWords(locale, event.zone)
+  const byName = mayPlan && isSmallMeeting(event) && phase !== "closed" && !participants.some(({ forUnit }) => forUnit)
+  const places = byName ? await loadPlaces(actor, access, now) : []
+  // Once people are asked, the overview counts their replies as the table of attendees does.
+  const withReplies = (line: MeetingLine): MeetingLine =>
+    line.label === wordsFor(locale, "presence.onPage")("people") &&
+    barredIds.size === 0 &&
+    places.some(({ hasAccepted }) => hasAccepted !== undefined)
+      ? {
+          ...line,
+          text: countsText(places, wordsFor(locale, "unitTable")),
+          action: line.action && { ...line.action, href: `/meetings/${meetingId}/units` },
+        }
+      : line
   const lines = pageLines(
-    answers.flat().filter(({ stage }) => mayPlan || stage === "during"),
+    answers
+      .flat()
+      .filter(({ stage }) => mayPlan || stage === "during")
+      .map(withReplies),
     mayPlan ? workOf(rows, snapshot.work, meetingId, isSmallMeeting(event)) : [],
     areaLine,
   )

@@ -3,6 +3,7 @@ import type { EventAccess } from "@/lib/core/events/queries/access"
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { isRemote } from "@/lib/core/meetings/rules/remote"
+import { receiptLines } from "@/lib/core/notices/queries/receipts"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
@@ -141,6 +142,8 @@ export async function loadPlaces(
     where: { eventId, attendsOnline: true },
     select: { id: true, attendsOnline: true },
   })
+  const receipts = meeting && people.some(({ forUnit }) => forUnit === "") ? await receiptLines(tx, eventId, null) : []
+  const standings = new Map(receipts.map(({ participationId, standing }) => [participationId, standing]))
   const occasion = meeting?.startsAt ? { meetingId: meeting.id, startsAt: meeting.startsAt } : now
   const rows = people.map((place): PlaceRow => {
     const { id, forUnit, askedFor, isPlaceholder } = place
@@ -186,6 +189,7 @@ export async function loadPlaces(
       request: isAsking
         ? { answer: away.standing === "asksLeave" ? "LEAVE" : "SUBSTITUTE", substituteName: away.substituteName }
         : null,
+      ...(forUnit === "" && standings.has(id) && { hasAccepted: standings.get(id) === "attends" }),
       liaison: liaison
         ? { name: liaison.name, phone: maySeePersonalData(actor, membership) ? maskedPhone(liaison.phone) : "" }
         : null,

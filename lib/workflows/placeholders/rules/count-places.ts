@@ -3,7 +3,7 @@ import type { PlaceRow } from "../schema/place"
 
 /** `expected` is `named` + `unnamed` + `leave`. Once the meeting is over, it is also `present` + `absent` + `leave`. */
 export type PlaceCounts = Record<
-  "expected" | "named" | "unnamed" | "leave" | "substitutes" | "present" | "absent",
+  "expected" | "named" | "unnamed" | "leave" | "substitutes" | "present" | "absent" | "coming" | "silent" | "requests",
   number
 >
 
@@ -11,6 +11,10 @@ export type PlaceCounts = Record<
 export const owesName = ({ name, state }: Pick<PlaceRow, "name" | "state">): boolean => name === "" && state !== "leave"
 
 export const hasSubstitute = ({ inPlaceOf, state }: PlaceRow): boolean => inPlaceOf !== "" && state !== "leave"
+
+/** How somebody who is invited by name has replied. Null before they are asked, and where the place has another state or a request. */
+export const replyOf = ({ state, request, hasAccepted }: PlaceRow): "coming" | "silent" | null =>
+  state !== "named" || request || hasAccepted === undefined ? null : hasAccepted ? "coming" : "silent"
 
 /** The figures of every screen and paper. A place that was never named is still expected. */
 export function countPlaces(rows: readonly PlaceRow[]): PlaceCounts {
@@ -25,6 +29,9 @@ export function countPlaces(rows: readonly PlaceRow[]): PlaceCounts {
     substitutes: count(hasSubstitute),
     present: count(({ state }) => state === "present"),
     absent: count(({ state }) => state === "absent"),
+    coming: count((row) => replyOf(row) === "coming"),
+    silent: count((row) => replyOf(row) === "silent"),
+    requests: count(({ request }) => request !== null),
   }
 }
 

@@ -28,6 +28,8 @@ export type PlaceRow = {
   readonly state: PlaceState
   /** A request for leave or a substitute that waits for approval. Until then the place is expected. */
   readonly request: { readonly answer: "LEAVE" | "SUBSTITUTE"; readonly substituteName: string } | null
+  /** Whether somebody who is invited by name has said yes. Absent until the notice has asked them. */
+  readonly hasAccepted?: boolean
   readonly liaison: { readonly name: string; readonly phone: string } | null
   readonly seat: ReturnType<typeof seatValues> | null
 }

@@ -1,3 +1,4 @@
+import { takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { db, type Tx } from "@/lib/platform/db"
@@ -6,15 +7,18 @@ import { loadErased } from "@/lib/session/itineraries/queries/erased"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { withErased } from "@/lib/session/itineraries/rules/erased"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { differsFrom } from "../rules/unsent"
+import { differsBeyondLeave, differsFrom } from "../rules/unsent"
 
-/** Whether the draft differs from what was sent. Once the meeting is over, a new post or an erasure is no change. Callers check permissions. */
+/**
+ * Whether the draft differs from what was sent. An apology that counts at once is no change. Nor, once the meeting is over, is a new
+ * post or an erasure. Callers check permissions.
+ */
 export const differsFromSent = async (
   tx: Tx,
   event: EventHead,
   sent: PlanSnapshot,
   draft: PlanSnapshot,
-  differs = differsFrom,
+  differs = takesDeclinesAtOnce(event) ? differsBeyondLeave : differsFrom,
 ): Promise<boolean> =>
   differs(
     await withPastDetails(sent, event.id, undefined, tx),

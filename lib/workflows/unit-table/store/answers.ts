@@ -36,7 +36,11 @@ export async function grantLeave(writing: Writing, id: string, given: string): P
   if (!request.ok) return request
   const decided = await decidePresenceIn(tx, actor, request.value.presenceId, { decision: "APPROVED", note: "" }, now)
   if (asked) return decided
-  // The office has entered what the unit told it, so there is no decision to pass on.
+  // The office has entered what the unit told it, so the actor is not the approver, and there is no decision to pass on.
+  await tx.presence.updateMany({
+    where: { id: request.value.presenceId, decision: "APPROVED", selfApproved: false },
+    data: { decidedByName: "", enteredByName: actor.name },
+  })
   await withdrawRounds(tx, [`decision:${request.value.presenceId}`])
   return accept(null)
 }

@@ -1,12 +1,16 @@
 import { afterEach, expect, test, vi } from "vitest"
+import { askLeave } from "@/lib/core/leave/store/request"
 import { db } from "@/lib/platform/db"
 import { plannedChain } from "@/lib/session/unit-receipts/queries/chain"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { hasUnsentChange, meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
+import { saveAgendaInput } from "@/lib/workflows/small-meetings/schema/agenda"
+import { saveAgenda } from "@/lib/workflows/small-meetings/store/agenda"
 import { readPastedPlaces } from "@/lib/workflows/unit-table/queries/read"
 import { freshDatabase } from "@/tests/support/database"
+import { NEW_YORK } from "@/tests/support/office-profile"
 import { accepted, refusalOf } from "@/tests/support/small-office"
 import { expanded, weeklyOffice } from "./weekly"
 
@@ -109,7 +113,7 @@ test.each([true, false])("an apology leaves the notice sent (assigned seats: %s)
     },
   })
   await db().event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
-  expect((await noticePageData(admin, await smallMeetingFor(admin, (await on("2027-03-01")).id))).state).toBe("changed")
+  expect((await noticePageData(admin, await smallMeetingFor(admin, (await on("2027-03-01")).id))).state).toBe("sent")
   expect(await hasUnsentChange(eventId)).toBe(false)
 })
 
@@ -200,4 +204,25 @@ test.each([
     await readPastedPlaces(admin, { eventId, text }, pass()),
   ]
   expect(outcomes.map((outcome) => (outcome.ok ? null : refusalOf(outcome)))).toEqual([code, code])
+})
+
+test("a public office approves leave, and a request still waits after the meeting has moved", async () => {
+  const { admin, sentSeries, on, edit, people, pass } = await weeklyOffice({ ...NEW_YORK, organisation: "public" })
+  await sentSeries({ rule: "" })
+  const { eventId, event } = await on("2027-03-01")
+  const { id: participationId } = event.participations.find(({ personId }) => personId === people.Bob)
+  const bob = { kind: "delegate", eventId, participationId, name: "Bob" } as const
+  accepted(await askLeave(bob, { scope: { part: "event" }, reason: "Ill" }, null, pass()))
+  accepted(await edit(await on("2027-03-01"), "one", { from: "14:00", to: "15:00" }))
+  expect((await waitingFor(admin, pass(), "en")).filter(({ code }) => code === "leave_to_decide")).toHaveLength(1)
+})
+
+test("a new speaker on the agenda brings no seats to a meeting without them", async () => {
+  const { admin, sentSeries, on, people, pass } = await weeklyOffice()
+  await sentSeries({ rule: "" })
+  const { id: meetingId, revision } = await on("2027-03-01")
+  const rows = [{ title: "Budget", speaker: "", minutes: 10, reporters: [{ personId: people.Dee, name: "Dee" }] }]
+  accepted(await saveAgenda(admin, saveAgendaInput.parse({ meetingId, revision, rows }), pass()))
+  expect((await on("2027-03-01")).event.participations.map(({ personId }) => personId)).toContain(people.Dee)
+  expect(await db().seatingPlan.count()).toBe(0)
 })

@@ -246,6 +246,9 @@ it("ends a place's leave when it is named after all", async () => {
   const { rowsOf, change, place, paste } = await call("区财政局、区教育局负责人")
   accepted(await change({ kind: "leave", ...(await place("区财政局")), reason: "" }))
   expect(await rowsOf("区财政局")).toMatchObject([{ state: "leave" }])
+  const participationId = (await place("区财政局")).id
+  const leave = await db().presence.findFirst({ where: { participationId, answer: "LEAVE", endedAt: null } })
+  expect(leave).toMatchObject({ decidedByName: "", enteredByName: leave.saidByName })
   await paste("财政局 马文斌", 1)
   expect(await rowsOf("区财政局")).toMatchObject([{ state: "named", name: "马文斌", seat: expect.any(Object) }])
 })

@@ -6,9 +6,9 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { hasUnitPlaces } from "@/lib/workflows/placeholders/queries/places"
 import { owesName } from "@/lib/workflows/placeholders/rules/count-places"
+import { countsText } from "@/lib/workflows/placeholders/rules/counts-text"
 import { loadOpenParagraph } from "@/lib/workflows/unit-table/queries/read"
 import { loadUnitTable } from "@/lib/workflows/unit-table/queries/table"
-import { countsText } from "./units/counts"
 
 /** The counts of the table of places, with the way to it. Nothing where no unit holds a place. */
 export async function AwaitedNames({

@@ -6,8 +6,8 @@ import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { PageHead } from "@/components/ui/page-head"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { countsText } from "@/lib/workflows/placeholders/rules/counts-text"
 import { loadUnitTable } from "@/lib/workflows/unit-table/queries/table"
-import { countsText } from "./counts"
 import { Places } from "./places"
 
 export async function generateMetadata(): Promise<Metadata> {
