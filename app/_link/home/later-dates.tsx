@@ -34,7 +34,8 @@ function DateRows({ address, dates, words: { t, locale, changes } }: Props): Rea
 /** Below the days: a line for each date of a series that is not shown in full. */
 export function LaterDates({ dates, ...props }: Props): ReactNode {
   const { t } = props.words
-  return [...groupedBy(dates, ({ seriesId }) => seriesId)].map(([seriesId, own]) => (
+  const kept = dates.filter(({ entry }) => !entry.removed)
+  return [...groupedBy(kept, ({ seriesId }) => seriesId)].map(([seriesId, own]) => (
     <Section key={seriesId} title={[own[0]?.entry.title, t("series.later")].join(" · ")}>
       <DateRows {...props} dates={own.slice(0, UNFOLDED)} />
       {own.length > UNFOLDED ? (

@@ -8,7 +8,7 @@ import { inboxOf, planReceipt } from "@/lib/core/notices/queries/inbox"
 import type { Home, OwnEvent } from "./data"
 import { datedTitle } from "./series"
 
-async function eventPart(event: OwnEvent, words: OwnWords): Promise<ReactNode> {
+async function eventPart(event: OwnEvent, words: OwnWords, offersSeries: boolean): Promise<ReactNode> {
   const { link, delegate, part, ahead, choices } = event
   const { t, locale } = words
   const inbox = await inboxOf(delegate, locale)
@@ -25,7 +25,7 @@ async function eventPart(event: OwnEvent, words: OwnWords): Promise<ReactNode> {
           <small className="whitespace-nowrap font-normal text-ink-2">{t("version", { number: version })}</small>
         )}
       </h2>
-      {item ? <ReceiptForms {...{ words, link, version, item, zone }} leave="choose" /> : null}
+      {item ? <ReceiptForms {...{ words, link, version, item, zone, offersSeries }} leave="choose" /> : null}
       {mayAnswer && !item ? (
         <a href={`/p/${link}?leave=choose`} className={PLAIN_BUTTON}>
           {t("receipt.leave")}
@@ -37,7 +37,9 @@ async function eventPart(event: OwnEvent, words: OwnWords): Promise<ReactNode> {
 }
 
 /** The reply and the notices of each event. Those to come stand before those that are over. */
-export async function loadNoticeParts({ events }: Home, words: OwnWords): Promise<ReactNode[]> {
+export async function loadNoticeParts({ events, standing }: Home, words: OwnWords): Promise<ReactNode[]> {
   const sorted = events.toSorted((a, b) => Number(a.ahead.length === 0) - Number(b.ahead.length === 0))
-  return (await Promise.all(sorted.map((event) => eventPart(event, words)))).filter(Boolean)
+  return (
+    await Promise.all(sorted.map((event) => eventPart(event, words, Boolean(standing && event.part.seriesId))))
+  ).filter(Boolean)
 }

@@ -37,7 +37,8 @@ export function toDoRows(
   )
   const rows = lines.map((line) => {
     const event = events.find((each) => each.lines.includes(line))
-    const asked = event && { link: event.link, version: event.part.version?.number ?? 0 }
+    const offersSeries = Boolean(home.standing && line.isSeriesReply)
+    const asked = event && { link: event.link, version: event.part.version?.number ?? 0, offersSeries }
     return <ToDoLine key={`${line.href} ${line.text}`} {...{ words, line, asked }} />
   })
   const changes = changeNotices(events, later, words)

@@ -22,7 +22,7 @@ export type HomeLine = Pick<
 }
 
 /** `asked`: the personal link and the published version with which a notice is answered. */
-type ToDoProps = { words: OwnWords; line: HomeLine; asked?: { link: string; version: number } }
+type ToDoProps = { words: OwnWords; line: HomeLine; asked?: { link: string; version: number; offersSeries?: boolean } }
 
 /** One sentence and its button. */
 export function ToDoLine({ words, line: { text, href, urgency, button, recipientId }, asked }: ToDoProps) {

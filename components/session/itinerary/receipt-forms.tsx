@@ -25,8 +25,8 @@ export function StandingBadge({ words: { t }, standing, children }: BadgeProps) 
   )
 }
 
-/** `leave`: what the page for leave is asked to choose at first. */
-type AnswerProps = { words: OwnWords; link: string; version: number; leave: string }
+/** `leave`: what the page for leave is asked to choose at first. `offersSeries`: one yes can cover all dates to come. */
+type AnswerProps = { words: OwnWords; link: string; version: number; leave: string; offersSeries?: boolean }
 
 /** The two answers to a notice. Coming is said with one press; leave has its own page. */
 export function AnswerButtons({
@@ -36,6 +36,7 @@ export function AnswerButtons({
   recipientId,
   leave,
   offersAttend = true,
+  offersSeries = false,
 }: AnswerProps & { recipientId: string; offersAttend?: boolean }) {
   return (
     <div className="flex flex-wrap gap-2">
@@ -43,6 +44,13 @@ export function AnswerButtons({
         <PostForm link={link} name="answer" fields={{ version, recipientId, answer: "ATTEND" }}>
           <button type="submit" className="link-button link-main">
             {t("receipt.attend")}
+          </button>
+        </PostForm>
+      ) : null}
+      {offersAttend && offersSeries ? (
+        <PostForm link={link} name="answer" fields={{ version, recipientId, answer: "ATTEND", series: "all" }}>
+          <button type="submit" className="link-button">
+            {t("receipt.attendAll")}
           </button>
         </PostForm>
       ) : null}

@@ -17,7 +17,7 @@ import { confirmShiftsInput } from "@/lib/session/shifts/schema"
 import { confirmShifts } from "@/lib/session/shifts/store/sign-up"
 import { acceptAllInput, finishTaskInput } from "@/lib/session/tasks/schema"
 import { acceptOwnTasks, finishTask, takeBackFinish } from "@/lib/session/tasks/store/work"
-import { acknowledgeDates } from "@/lib/workflows/personal-page/store/series"
+import { acceptSeries, acknowledgeDates } from "@/lib/workflows/personal-page/store/series"
 import { acknowledgeInput, answerInput, leaveInput, withdrawLeaveInput } from "./inputs"
 import { BULLETIN_FORMS, channelsForm, DAY_FORMS, OWNER_FORMS, UNIT_FORMS } from "./work-forms"
 
@@ -42,9 +42,12 @@ const acknowledge = delegateForm(
   },
 )
 
-const answer = delegateForm("delegate.answer", answerInput, async (delegate, input) => {
-  const { recipientId, version, ...fields } = input
-  const outcome = await answerNotice(delegate, recipientId, seen(version), withSubstitute(fields), clock.now())
+const answer = delegateForm("delegate.answer", answerInput, async (delegate: LinkedDelegate, input) => {
+  const { recipientId, version, series, ...fields } = input
+  const outcome =
+    series && fields.answer === "ATTEND"
+      ? await acceptSeries(delegate, recipientId, seen(version), clock.now())
+      : await answerNotice(delegate, recipientId, seen(version), withSubstitute(fields), clock.now())
   return outcome.ok ? accept("answered") : outcome
 })
 

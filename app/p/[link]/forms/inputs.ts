@@ -22,6 +22,11 @@ const dateVersions = z
   )
 
 export const acknowledgeInput = z.object({ version, dates: dateVersions.optional() })
-export const answerInput = detailedAnswerFields.extend({ recipientId: idInput, version })
+/** `series`: a yes also covers the other dates to come. */
+export const answerInput = detailedAnswerFields.extend({
+  recipientId: idInput,
+  version,
+  series: z.literal("all").optional(),
+})
 export const leaveInput = detailedAnswerFields.omit({ answer: true }).extend({ ...leaveFields.shape, version })
 export const withdrawLeaveInput = z.object({ presenceId: idInput })

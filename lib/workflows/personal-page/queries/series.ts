@@ -1,4 +1,5 @@
-import { type OpenedLink, placesOfLink } from "@/lib/core/directory/queries/standing-links"
+import type { LinkedDelegate } from "@/lib/core/accounts/store/delegates"
+import { limitsOf, type OpenedLink, placesOfLink } from "@/lib/core/directory/queries/standing-links"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, PREPARED } from "@/lib/platform/db"
@@ -31,6 +32,14 @@ export const LATER_DATES_STATE = Prisma.sql`ARRAY(SELECT concat_ws('|', id, zone
   (SELECT concat_ws('|', count(*), count("revokedAt"), max("seenVersion")) FROM "PersonalLink" WHERE "participationId" = later_date.id))
   FROM later_date ORDER BY id)`
 
+/** The standing link to which the delegate's link belongs, as far as it opens. Null for a link to one event alone. */
+export async function loadStandingLink(delegate: LinkedDelegate): Promise<OpenedLink | null> {
+  const standing = await db().standingLink.findFirst({
+    where: { revokedAt: null, personId: { not: null }, links: { some: { id: delegate.linkId } } },
+  })
+  return standing && { ...standing, name: delegate.name, ...(await limitsOf(standing)) }
+}
+
 /** One date of a series as it is published for a person. `changes`: those up to `version` that they have not acknowledged. */
 export type OwnDate = {
   readonly seriesId: string
@@ -45,7 +54,8 @@ type Row = Omit<OwnDate, "entry" | "changes"> & { id: string; entries: unknown; 
 
 /**
  * The published dates that the home of this link only lists, earliest first. A date whose news is more than a difference of two
- * schedules has no `changes` here, so that it is not acknowledged before the home shows it in full.
+ * schedules has no `changes` here, so that it is not acknowledged before the home shows it in full. A date that the person
+ * has lost is among them until they have acknowledged that.
  */
 export async function loadLaterDates(link: OpenedLink, now: Date): Promise<OwnDate[]> {
   const rows = await db().$queryRaw<Row[]>`
@@ -69,6 +79,8 @@ export async function loadLaterDates(link: OpenedLink, now: Date): Promise<OwnDa
     .flatMap(({ id: _, entries: stored, seenEntries, ...date }) => {
       const entries = entriesFormat.open(stored)
       const changes = seenEntries === null ? [] : diffItineraries(entriesFormat.open(seenEntries), entries)
-      return entries.filter(({ removed }) => !removed).map((entry) => ({ ...date, entry, changes }))
+      return entries
+        .filter(({ removed }) => !removed || changes.length > 0)
+        .map((entry) => ({ ...date, entry, changes }))
     })
 }

@@ -2,7 +2,9 @@ import { afterEach, expect, test, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
 import { takeForm } from "@/app/p/[link]/forms/take-form"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
+import { askLeave } from "@/lib/core/leave/store/request"
 import { db, transaction } from "@/lib/platform/db"
+import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted } from "@/tests/support/small-office"
 import { statementsOf } from "@/tests/support/statements"
@@ -158,4 +160,33 @@ test("the card of the next meeting has its agenda, and somebody who is called fo
   const cardIn = (html: string): string => textOf(/<section class="link-next".*?<\/section>/s.exec(html)[0])
   expect(cardIn(await open())).toMatch(/1\. Budget 2\. Hiring/)
   expect(cardIn(await open("", await homeOf("Bob")))).toMatch(/^(?!.*Budget).*2\. Hiring/)
+})
+
+test("one yes covers all coming dates, and an apology for one date counts at once, before or after it", async () => {
+  const { admin, open, on, meetings, people, pass } = await weeklyHome()
+  async function apologise(day: string) {
+    const { eventId, event } = await on(day)
+    const { id: participationId } = event.participations.find(({ personId }) => personId === people.Ann)
+    const ann = { kind: "delegate", eventId, participationId, name: "Ann" } as const
+    accepted(await askLeave(ann, { scope: { part: "event" }, reason: "" }, null, pass()))
+  }
+  await apologise("2027-03-15")
+  const [, link, inputs] = [...(await open()).matchAll(/action="\/p\/([\w-]+)\/forms\/answer"(.*?)<\/form>/gs)].at(-1)
+  const fields = [...inputs.matchAll(/name="(\w+)" value="([^"]*)"/g)].map(([, ...field]) => field)
+  await post(link, "answer", Object.fromEntries(fields))
+  await apologise("2027-03-29")
+  const texts = []
+  for (const { id } of await meetings())
+    texts.push((await meetingPageFor(admin, id, "en", pass(0))).lines.find(({ label }) => label === "People").text)
+  const yes = "3 invited: 1 coming, 0 excused, 2 yet to reply"
+  const no = "3 invited: 0 coming, 1 excused, 2 yet to reply"
+  expect(texts).toEqual([yes, yes, no, yes, no, yes])
+})
+
+test("somebody who is taken off a series reads of all the dates that they have lost", async () => {
+  const { open, on, edit, people } = await weeklyHome()
+  accepted(await edit(await on("2027-03-01"), "all", { without: [people.Ann] }))
+  const html = await open()
+  expect(toDoIn(html)).toContain("Mar 1 – Apr 5 (6 dates)")
+  expect(furtherIn(html)).toEqual([])
 })

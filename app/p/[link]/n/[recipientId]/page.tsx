@@ -18,6 +18,7 @@ import { ownLetter } from "@/lib/session/letters/queries"
 import { scanOf } from "@/lib/session/letters/queries/scans"
 import { letterVersion } from "@/lib/session/letters/schema/scan"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
+import { loadStandingLink } from "@/lib/workflows/personal-page/queries/series"
 import { ownPlan, requireDelegate } from "../../who"
 
 type Props = { params: Promise<{ link: string; recipientId: string }> }
@@ -55,6 +56,7 @@ export default async function NoticePage({ params }: Props) {
   const { zone } = part.event
   const isOfVersion = item.kind === "PUBLISHED" && !isSmallMeeting(part.event)
   const changes = isOfVersion ? await loadNoticeChanges(delegate, recipientId) : []
+  const offersSeries = item.kind === "PUBLISHED" && Boolean(part.seriesId && (await loadStandingLink(delegate)))
   const letter = await ownLetter(delegate, recipientId)
   const contact = await contactFor(delegate.participationId, null)
   const scan = letter && (await scanOf(letterVersion(letter)))
@@ -107,7 +109,7 @@ export default async function NoticePage({ params }: Props) {
       {item.wantsAnswer ? (
         <div className="m-3">
           <ReceiptForms
-            {...{ words, link, item, zone }}
+            {...{ words, link, item, zone, offersSeries }}
             version={part.version?.number ?? 0}
             leave={`copy:${recipientId}`}
           />
