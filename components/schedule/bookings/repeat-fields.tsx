@@ -3,7 +3,7 @@
 import { useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
-import { EVERY, type Every, type Repeat, repeatFrom } from "@/lib/schedule/bookings/rules/repeat"
+import { EVERY, type Every, isFourthAndLast, type Repeat, repeatFrom } from "@/lib/schedule/bookings/rules/repeat"
 import { WEEKDAYS, type Weekday, weekdaysAsShown } from "@/lib/schedule/bookings/rules/weekdays"
 import { MAX_OCCURRENCES } from "@/lib/schedule/bookings/schema"
 import { useRepeatWords } from "./use-repeat-words"
@@ -93,6 +93,16 @@ export function RepeatFields({
           value={repeat.end.day}
           onChange={(value) => value && set({ end: { by: "day", day: value } })}
         />
+      ) : null}
+      {repeat?.every === "monthWeekday" && isFourthAndLast(day) ? (
+        <SelectField
+          label={t("repeat.whichWeek")}
+          value={repeat.nth}
+          onChange={(event) => set({ nth: Number(event.target.value) })}
+        >
+          <option value={4}>{t("repeat.fourthWeek")}</option>
+          <option value={-1}>{t("repeat.lastWeek")}</option>
+        </SelectField>
       ) : null}
       {repeat?.every === "week" ? (
         <fieldset className="m-0 flex min-w-0 flex-wrap gap-x-3 gap-y-1 border-0 p-0 sm:col-span-3">

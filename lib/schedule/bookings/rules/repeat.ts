@@ -21,6 +21,12 @@ const WORKING: readonly Weekday[] = ["MO", "TU", "WE", "TH", "FR"]
 const lastOfMonth = (day: string): number =>
   new Date(Date.UTC(Number(day.slice(0, 4)), Number(day.slice(5, 7)), 0)).getUTCDate()
 
+/** Whether an ISO day is both the fourth and the last of its weekday in the month, so that either may be meant. */
+export function isFourthAndLast(day: string): boolean {
+  const date = Number(day.slice(8, 10))
+  return Math.ceil(date / 7) === 4 && date + 7 > lastOfMonth(day)
+}
+
 /**
  * The default repetition for a first booking on this ISO day: its weekday, its day of the month, its position in the
  * month.
@@ -32,7 +38,7 @@ export function repeatFrom(every: Every, day: string): Repeat {
     every,
     interval: 1,
     weekdays: every === "workday" ? WORKING : [weekdayOf(day)],
-    nth: nth > 4 || (nth === 4 && date + 7 > lastOfMonth(day)) ? -1 : nth,
+    nth: nth > 4 || isFourthAndLast(day) ? -1 : nth,
     monthDay: date,
     end: { by: "count", count: 10 },
   }

@@ -1,4 +1,5 @@
 import { delegateLanguages } from "@/lib/core/accounts/store/language"
+import { loadBranding } from "@/lib/core/branding/queries"
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { EventHead } from "@/lib/core/events/schema"
 import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
@@ -17,7 +18,7 @@ import { newId } from "@/lib/platform/new-id"
 import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
-import { personalEntry } from "@/lib/session/itineraries/templates/calendar"
+import { personalEntry, withEventAddress } from "@/lib/session/itineraries/templates/calendar"
 import { type CalendarDate, seriesEntry } from "@/lib/session/series/rules/calendar"
 import { loadOrganizer } from "../queries/organizer"
 import { isOff } from "../rules"
@@ -33,7 +34,7 @@ type Line = Omit<CalendarDate, "entry"> & {
   readonly entry: ItineraryEntry
 }
 
-async function loadLines(tx: Tx, seriesId: string, now: Date): Promise<Line[]> {
+async function loadLines(tx: Tx, seriesId: string, address: string, now: Date): Promise<Line[]> {
   const rows = await tx.$queryRaw<(Omit<Line, "entry"> & { entries: unknown })[]>`
     SELECT d."startsLocal", d.minutes, d."eventId", s.rule, place."personId", place.id AS "participationId", own.entries,
       place.id IN (SELECT payload->>'pageOf' FROM "OutboxMessage" WHERE kind = 'notice' AND channel = 'mail' AND "createdAt" = ${now}
@@ -44,7 +45,10 @@ async function loadLines(tx: Tx, seriesId: string, now: Date): Promise<Line[]> {
     WHERE d."seriesId" = ${seriesId} ORDER BY d."startsLocal", d.id`
   // A date stays in the calendar after an apology, because taking that back publishes nothing.
   return rows.flatMap(({ entries, ...row }) =>
-    entriesFormat.open(entries).map((entry) => ({ ...row, entry: { ...entry, away: undefined } })),
+    withEventAddress(entriesFormat.open(entries), address).map((entry) => ({
+      ...row,
+      entry: { ...entry, away: undefined },
+    })),
   )
 }
 
@@ -62,12 +66,13 @@ async function updateCalendars(tx: Tx, event: EventHead, seriesId: string, now: 
   const { invitations, entryInNotice, alarmMinutes } = settings.notices
   const sent = new Map((await tx.seriesInvitation.findMany({ where: { seriesId } })).map((row) => [row.personId, row]))
   if (!invitations && !entryInNotice && sent.size === 0) return
-  const readers = [...groupedBy(await loadLines(tx, seriesId, now), ({ personId }) => personId).values()].flatMap(
-    (lines) => {
-      const lead = lines.find(({ hasNotice }) => hasNotice) ?? lines.find(({ entry }) => new Date(entry.endsAt) > now)
-      return lead && (lead.hasNotice || invitations || sent.has(lead.personId)) ? { lead, lines } : []
-    },
-  )
+  const { address } = await loadBranding(event, tx)
+  const readers = [
+    ...groupedBy(await loadLines(tx, seriesId, address, now), ({ personId }) => personId).values(),
+  ].flatMap((lines) => {
+    const lead = lines.find(({ hasNotice }) => hasNotice) ?? lines.find(({ entry }) => new Date(entry.endsAt) > now)
+    return lead && (lead.hasNotice || invitations || sent.has(lead.personId)) ? { lead, lines } : []
+  })
   const round = `calendar:${newId()}`
   const mails: OutgoingMail[] = []
   const entries = new Map<string, ReturnType<typeof seriesEntry>>()

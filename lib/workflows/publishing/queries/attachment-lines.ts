@@ -10,9 +10,12 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 /** One line for each meeting with files: all of them, or those that one of `readerIds` may download. */
 type AttachmentLines = (plan: PlanSnapshot, locale: Locale, readerIds?: readonly string[]) => string[]
 
-/** Names the files in a first notice. They are not part of the published plan, so a notice names those that exist when it is worded. */
-export async function loadAttachmentLines(tx: Tx, eventId: string): Promise<AttachmentLines> {
-  const all = await loadAttachments(tx, eventId)
+/**
+ * Names the files in a first notice. They are not part of the published plan, so a notice names those that exist when it is worded.
+ * `noticeId`: only those that are older than this notice. Ids are in the order of time.
+ */
+export async function loadAttachmentLines(tx: Tx, eventId: string, noticeId?: string): Promise<AttachmentLines> {
+  const all = (await loadAttachments(tx, eventId)).filter(({ id }) => !noticeId || id < noticeId)
   const wording = perLanguage((locale) => ({ locale, t: wordsFor(locale, "materials") }))
   return (plan, locale, readerIds) =>
     attachmentsByMeeting(plan, all, readerIds).map((own) =>

@@ -16,6 +16,7 @@ import { frozenPlan, latestPublished, type VersionHead, versionHeads } from "@/l
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { hasSeriesChangedSince, loadSeriesLines } from "@/lib/session/series/queries/overview"
 import { loadToldIds, stepOf } from "@/lib/workflows/publishing/queries/addressees"
+import { loadAttachmentLines } from "@/lib/workflows/publishing/queries/attachment-lines"
 import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
 import {
@@ -77,14 +78,14 @@ async function shownStep({ event }: SmallMeeting, heads: readonly VersionHead[],
     .filter(({ status }) => status === "PUBLISHED")
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0))
   const planOf = async (head: VersionHead | undefined) => (head ? frozenPlan(db(), event.id, head.id) : null)
-  if (next) return { before: await planOf(published[0]), after: next, sentAt: null, authorId: null }
+  if (next) return { before: await planOf(published[0]), after: next, versionId: null, sentAt: null, authorId: null }
   const announcedIds = await loadAnnouncedIds(event.id)
   for (const [at, head] of published.entries()) {
     const previous = published[at + 1]
     if (previous && announcedIds.size > 0 && !announcedIds.has(head.id)) continue
     const [before, after] = await Promise.all([planOf(previous), planOf(head)])
     if (after && !(before && isHandOver(before, after)))
-      return { before, after, sentAt: head.publishedAt ?? null, authorId: head.authorId }
+      return { before, after, versionId: head.id, sentAt: head.publishedAt ?? null, authorId: head.authorId }
   }
   return null
 }
@@ -143,6 +144,9 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
   // The later dates are worded as they now stand, which a notice that has been sent may not have said.
   const isBehind = sentAt !== null && (await hasSeriesChangedSince(db(), event.id, sentAt))
   const laterOf = isBehind ? undefined : await loadSeriesLines(db(), event)
+  const where = { eventId: event.id, kind: "PUBLISHED" as const, versionId: step?.versionId }
+  const issued = step?.versionId ? await db().notice.findFirst({ where, select: { id: true } }) : null
+  const fileLines = issued ? await loadAttachmentLines(db(), event.id, issued.id) : sender.fileLines
   const texts = NOTICE_OCCASIONS.map((occasion): NoticeText => {
     const people = after.people
       .filter(({ id }) => addressees.has(id) && occasions.get(id) === occasion)
@@ -150,7 +154,7 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
     const later = laterOf?.(officeLocale(), people.find(({ forUnit }) => !forUnit)?.personId)
     return {
       occasion,
-      ...meetingNoticeWords(occasion, version, { ...sender, later }, wording),
+      ...meetingNoticeWords(occasion, version, { ...sender, later, fileLines }, wording),
       names: people.map(({ name }) => name),
     }
   })
