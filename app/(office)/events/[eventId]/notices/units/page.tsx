@@ -28,6 +28,8 @@ import { NoticeTabPage, titleOfTab } from "../notice-tabs"
 import { ToSettle } from "./to-settle"
 export const generateMetadata = titleOfTab("units")
 
+const OPTIONAL_COLUMNS = ["along", "nights"] as const
+
 type TableProps = { unit: string; members: readonly UnitMember[]; kept: ReadonlyMap<string, KeptColumns> }
 
 function MemberTable({ unit, members, kept }: TableProps) {
@@ -73,8 +75,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
     agents.find((agent) => agent.unit === name && agent.role === role)?.participationId ?? ""
   const runs = mayRunEvent(actor, pageData.membership)
   const paper = `/api/events/${eventId}/documents/receipt?unit=`
-  const whole = unitTotals(pageData.members)
-  const columns = [...TALLY_COLUMNS, ...(["along", "nights"] as const).filter((column) => whole[column] > 0)]
+  const columns = [...TALLY_COLUMNS, ...OPTIONAL_COLUMNS.filter((column) => unitTotals(pageData.members)[column] > 0)]
   const rows = [...byUnit]
     .filter(([name, own]) => agentOf(name, "liaison") || own.some(({ units }) => units[0] === name))
     .map(([name, own]) => {
