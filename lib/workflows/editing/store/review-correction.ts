@@ -123,7 +123,8 @@ function describeDates(
     some
       .filter(({ id, isCancelled }) => !isCancelled && !others.some((other) => other.id === id && !other.isCancelled))
       .map(({ from }) => shortDay(fromMinutes(from), zone, locale))
-  const [added, dropped] = [missingFrom(is, was), missingFrom(was, is)]
+  const added = missingFrom(is, was)
+  const dropped = missingFrom(was, is)
   return [
     ...(added.length > 0 ? [t("review.addedDates", { days: listed(added, locale) })] : []),
     ...(dropped.length > 0 ? [t("review.droppedDates", { days: listed(dropped, locale) })] : []),

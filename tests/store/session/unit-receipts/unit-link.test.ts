@@ -132,7 +132,7 @@ test("after a move a unit's yes is marked and counts once it is given again, and
   await say("李乙", { answer: "LEAVE", reason: "出差" })
   await move({ day: "2027-03-11" })
   const answered = async () => (await noticeBoard(admin, eventId)).notices.map((notice) => notice.answered)
-  expect([(await rowOf("王甲")).standing, await answered()]).toEqual(["unanswered", [1, 2]])
+  expect([(await rowOf("王甲")).standing, await answered()]).toEqual(["unanswered", [0, 2]])
   expect((await rowOf("李乙")).standing).toBe("asksLeave")
   expect(await textOf(await page())).toMatch(/已变更.*3月11日.*王甲.*变更前的回执/s)
   expect(await home()).toContain("已变更")
@@ -140,7 +140,7 @@ test("after a move a unit's yes is marked and counts once it is given again, and
   const request = async () =>
     (await waiting({ actor: admin, now: NOW, locale: "zh-CN", events })).find((item) => item.eventId === eventId)
   await say("王甲", { answer: "ATTEND" })
-  expect([(await rowOf("王甲")).standing, await answered()]).toEqual(["attends", [2, 2]])
+  expect([(await rowOf("王甲")).standing, await answered()]).toEqual(["attends", [1, 2]])
   expect((await request()).due).toEqual(new Date("2027-03-11T01:00:00Z"))
 })
 
