@@ -20,14 +20,18 @@ export async function DraftFindings({
   const waiving = mayRun ? { waive: waiveFindingAction, unwaive: unwaiveFindingAction } : null
   return (
     <>
-      <FindingsPanel
-        event={event}
-        lines={[...blockers, ...waived].map((finding) => ({ finding, text: words.finding(finding) }))}
-        title={t("blockers")}
-        aside={t("blockersAside", { warnings: warnings.length, waived: waived.length })}
-        empty={blockers.length === 0 ? <EmptyState title={t("blockersNone")} /> : null}
-        waiving={waiving}
-      />
+      {blockers.length + waived.length === 0 ? (
+        <p className="m-0 px-1 text-pine">✓ {t("blockersNone")}</p>
+      ) : (
+        <FindingsPanel
+          event={event}
+          lines={[...blockers, ...waived].map((finding) => ({ finding, text: words.finding(finding) }))}
+          title={t("blockers")}
+          aside={t("blockersAside", { warnings: warnings.length, waived: waived.length })}
+          empty={blockers.length === 0 ? <EmptyState title={t("blockersNone")} /> : null}
+          waiving={waiving}
+        />
+      )}
       {warnings.length > 0 ? (
         <details className="overflow-hidden rounded-lg border border-line bg-white">
           <summary className="cursor-pointer px-4 py-2.5 font-medium">
