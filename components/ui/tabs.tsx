@@ -5,7 +5,7 @@ import { classNames } from "./class-names"
 import { Link } from "./link"
 import { More } from "./more"
 
-export type Tab = { href: string; label: ReactNode; here: boolean }
+type Tab = { href: string; label: ReactNode; here: boolean }
 /** With more than `max` tabs, the last place in the row is a dropdown of the rest. */
 type Row = { label: string; tabs: readonly Tab[]; max?: number }
 

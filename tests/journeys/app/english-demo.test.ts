@@ -110,7 +110,7 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
 
 test("the help pages show the screens of the demo", async () => {
   const page = await signedIn("organiser", "/meetings", IN_LONDON)
-  await page.getByRole("link", { name: "Board of trustees" }).click()
+  await page.getByRole("link", { name: "Board of trustees" }).first().click()
   await page.getByRole("heading", { level: 1, name: "Board of trustees" }).waitFor()
   await lookAt(page, "help-meetings")
   await page.goto("/today")

@@ -30,7 +30,7 @@ it.each([
   ["filter of receipts", createElement(ReceiptFilter, { view: receiptView.parse({}), counts, groups })],
   [
     "form of a late arrival",
-    createElement(JoinsFields, { address: {}, categories: [], groups: [], footer: () => null }),
+    createElement(JoinsFields, { address: {}, categories: [], groups: [], tableNames: [], footer: () => null }),
   ],
   ["form of a seating plan", createElement(ArrangeFields, { value: settings })],
 ])("the %s speaks of delegations or a presidium only in a congress", (_, element) => {
