@@ -41,6 +41,12 @@ export function comingNumbers(
   return Int32Array.from(whoComes(ids, presence, occasion).flatMap((id) => numberOf.get(id) ?? [])).sort()
 }
 
+/** Those of these people who are on leave or represented, as a published plan stores them. */
+export const awayAmong = (...asked: Parameters<typeof absentOf>): FrozenAway[] =>
+  absentOf(...asked).flatMap(({ participationId, standing, substituteId }) =>
+    isAway(standing) ? [{ participationId, standing, substituteId }] : [],
+  )
+
 /**
  * The lists of a meeting as they are frozen: in each role everybody it is for, followed by their substitutes, and beside
  * them who does not come. So a list can name people on leave, and a chart leaves them out.
@@ -49,10 +55,7 @@ export function frozenLists(meeting: MeetingPlan, roster: Roster, presence: Pres
   const occasion = heldOf(meeting)
   const inRole = (role: ScopeRole): string[] =>
     listedAt(resolveScope(meeting.scopes, roster, [role]), presence, occasion)
-  const away = absentOf(resolveScope(meeting.scopes, roster), presence, occasion).flatMap((absence): FrozenAway[] => {
-    const { participationId, standing, substituteId } = absence
-    return isAway(standing) ? [{ participationId, standing, substituteId }] : []
-  })
+  const away = awayAmong(resolveScope(meeting.scopes, roster), presence, occasion)
   return {
     attend: inRole("ATTEND"),
     chair: inRole("CHAIR"),

@@ -15,6 +15,7 @@ import { aside } from "@/lib/platform/aside"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { DocumentPart } from "@/lib/platform/typst"
+import { withPresentApologies } from "../queries/apologies"
 import { loadPrintBrand } from "../queries/brand"
 import { type Cards, cardsToPrint, loadChangedParts } from "../queries/changed-parts"
 import { loadHonorifics, loadMarkedDiners } from "../queries/diners"
@@ -107,8 +108,10 @@ export async function prepare(
   const barred =
     isOfAllMeetings || asked.kind === "sign-in" ? [...(await barredAbsences({ eventIds: [eventId] })).values()] : []
   const barredIds = barred.length > 0 ? (await loadAbsences(db(), eventId, asked.meeting ?? null)).barredIds : []
+  const isForDoor = asked.kind === "session-lists" || asked.kind === "sign-in"
+  const plan = isForDoor ? await withPresentApologies(found.value) : found.value.plan
   const paper = {
-    ...paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when),
+    ...paperOf({ ...found.value, plan: withoutPeople(plan, dead) }, actor, when),
     barred: barred.filter(({ participationId }) => isOfAllMeetings || barredIds.includes(participationId)),
     diners: hasMarks ? await loadMarkedDiners(eventId, asked.meeting ?? "") : undefined,
     brand: BRANDED_KINDS.includes(asked.kind) ? await loadPrintBrand(found.value.access.event) : undefined,

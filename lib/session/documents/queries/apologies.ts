@@ -1,0 +1,21 @@
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { awayAmong } from "@/lib/core/presence/rules/meeting-lists"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { PlanToPrint } from "./plan"
+
+/** The plan for a list at a door. Where the guest list's answers need no version, it has today's apologies. */
+export async function withPresentApologies({ access: { event }, plan }: PlanToPrint): Promise<PlanSnapshot> {
+  if (!hasGuestList(event)) return plan
+  const presence = await presenceOf(event.id)
+  const listed = new Set(plan.people.map(({ id }) => id))
+  const meetings = plan.meetings.map((meeting) => {
+    const { id: meetingId, startsAt, attend, chair, speak, serve } = meeting
+    const occasion = { meetingId, startsAt: startsAt ? new Date(startsAt) : null }
+    const away = awayAmong(new Set([...attend, ...chair, ...speak, ...serve]), presence, occasion).map((absence) =>
+      listed.has(absence.substituteId ?? "") ? absence : { ...absence, substituteId: null },
+    )
+    return { ...meeting, away }
+  })
+  return { ...plan, meetings }
+}
