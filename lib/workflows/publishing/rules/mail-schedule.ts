@@ -81,6 +81,28 @@ function rowWriter(
   }
 }
 
+/** Adds the coming sessions that somebody has chosen and that are cancelled, or their schedule would only have a gap. */
+function withLostChoices(
+  plan: PlanSnapshot,
+  now: Date,
+  t: Translator<"notices">,
+  write: ScheduleWriter,
+): ScheduleWriter {
+  const lostIds = new Set(
+    plan.meetings.filter(({ cancelled, live }) => cancelled && live?.optionIds.length).map(({ id }) => id),
+  )
+  if (lostIds.size === 0) return write
+  return (participationId, entries) => {
+    const words = write(participationId, entries)
+    const lost = entries
+      .filter(
+        ({ meetingId, removed, open, endsAt }) => lostIds.has(meetingId) && !removed && !open && new Date(endsAt) > now,
+      )
+      .map(({ title }) => t("mail.lostChoice", { title }))
+    return lost.length > 0 ? { ...words, summary: [...(words.summary ?? []), ...lost] } : words
+  }
+}
+
 /**
  * Words people's coming sessions for a mail: when and where they are first expected, the essentials by day, and the entries of the
  * calendar file. Without `hasLinks` no page lists the rest, so nothing is left out.
@@ -146,7 +168,7 @@ export function scheduleWriter(
       }
     })
   }
-  return (participationId, entries) => {
+  return withLostChoices(plan, now, t, (participationId, entries) => {
     const coming = withoutRivals(comingEntries(entries, now))
     const [first] = coming
     if (!first) return { title, subtitle, calendar: [] }
@@ -192,7 +214,7 @@ export function scheduleWriter(
       summary: [t("mail.from", { day, time: startOf(first).time }), whereFirst(coming)].filter(Boolean),
       more: [...elsewhere, ...(count > 0 ? [t("published.moreSessions", { count })] : [])].join("\n") || undefined,
     }
-  }
+  })
 }
 
 /** The UID of an entry in the calendar files of a person's mails. `key`: the session's id, or the day of open sessions. */

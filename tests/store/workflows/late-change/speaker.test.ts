@@ -8,10 +8,13 @@ import { previewSchedule } from "@/lib/core/meetings/queries/import"
 import { restoreMeeting } from "@/lib/core/meetings/store/cancel"
 import { deskFor } from "@/lib/day/attendance/queries/desk"
 import { db } from "@/lib/platform/db"
+import { documentInput } from "@/lib/session/documents/schema"
+import { printDocument } from "@/lib/session/documents/store/print"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { changeInput } from "@/lib/workflows/late-change/schema"
+import { loadScheduleWords } from "@/lib/workflows/publishing/queries/schedule-words"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { previewInput, reviewChoices } from "@/lib/workflows/review/schema"
 import { previewReview } from "@/lib/workflows/review/store/preview"
@@ -20,6 +23,7 @@ import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list
 import { freshDatabase } from "@/tests/support/database"
 import { makeChange, tryChange, undoAndReview } from "@/tests/support/late-change"
 import { LONDON } from "@/tests/support/office-profile"
+import { textOf } from "@/tests/support/pdf-text"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
 import { accepted, MONDAY, smallOffice } from "@/tests/support/small-office"
 
@@ -152,6 +156,35 @@ test("the cancellation asks those who had chosen the session to choose again", a
   expect(texts.filter(({ text }) => text.includes("Please choose again")).map(({ name }) => name)).toEqual([
     "Ann Young",
   ])
+})
+
+test("a mail with the schedule names a chosen session that is cancelled", async () => {
+  const { actor, eventId, maps, decide, published } = await afterApologies()
+  await decide({ [`meetings:speakerless ${maps}`]: "cancel" })
+  const plan = await published()
+  const { event } = await eventFor(actor, eventId)
+  const wordsOf = await loadScheduleWords(
+    { tx: db(), event, plan, now: NOW },
+    plan.people.map(({ id }) => id),
+  )
+  const told = plan.people.filter(({ id }) =>
+    wordsOf(id, "en").mail().summary?.includes("Maps, which you chose, is cancelled."),
+  )
+  expect(told.map(({ name }) => name)).toEqual(["Ann Young"])
+})
+
+test("the lists for the doors show apologies at once", async () => {
+  const { actor, eventId, published, answer } = await afterApologies()
+  const meeting = (await published()).meetings.find(({ title }) => title === "Lunch").id
+  const marks = async (kind) => {
+    const asked = documentInput.parse({ kind, meeting: kind === "sign-in" ? meeting : undefined, version: "latest" })
+    const { bytes } = accepted(await printDocument(actor, eventId, asked, { now: NOW, locale: "en" }))
+    return (await textOf(bytes)).flatMap(({ boxes }) => boxes).filter(({ text }) => /Apologies/.test(text)).length
+  }
+  const before = [await marks("sign-in"), await marks("session-lists")]
+  accepted(await answer("Eve Hill", { reply: "DECLINED" }))
+  expect(await marks("sign-in")).toBeGreaterThan(before[0])
+  expect(await marks("session-lists")).toBeGreaterThan(before[1])
 })
 
 test("a speaker is at the meals of the day on which they speak, and the desk calls them a speaker", async () => {
