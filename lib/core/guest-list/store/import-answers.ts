@@ -116,7 +116,7 @@ export async function writeImportedAnswers(
     return {
       ...person,
       answers: byIds(answers),
-      guests: matched?.map((guest, at) => (at === 0 && guestMeals ? { ...guest, answers: byIds(guestMeals) } : guest)),
+      guests: matched?.map((guest, at) => (guestMeals?.[at] ? { ...guest, answers: byIds(guestMeals[at]) } : guest)),
     }
   })
   const written = wanted.length > 0 ? await writeAnswers(writing, wanted) : accept(null)

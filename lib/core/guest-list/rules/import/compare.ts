@@ -129,15 +129,17 @@ export function compareAnswers(
     const speaksOfGuests = row.guests !== undefined || earlier.guestsInName !== undefined
     if (speaksOfGuests && !before?.guestOfId && isNews("guests", marked(names), marked(party), ofGuests))
       found.guests = names
-    for (const { heading, mealHeading = "", question } of names.length > 0 ? columns : []) {
-      const labels = row.guestMeals?.[mealHeading]
-      const stored = labelsOf(parties.get(before?.id ?? "")?.[0], question)
-      if (
-        labels &&
-        isNews(`answer ${heading}`, labels, stored, { label: heading, from: stored.join(), to: labels.join() })
-      )
-        found.guestMeals = { ...found.guestMeals, [mealHeading]: labels }
-    }
+    const guestMeals = (row.guestMeals ?? []).slice(0, names.length).map((meals, nth) => {
+      const changed = Object.entries(meals).filter(([meal, labels]) => {
+        const own = nth === 0 ? columns.find(({ mealHeading }) => mealHeading === meal) : undefined
+        const label = own?.heading ?? `${meal} +${nth + 1}`
+        const { question } = own ?? columns.find(({ heading }) => heading === meal) ?? {}
+        const stored = labelsOf(parties.get(before?.id ?? "")?.[nth], question)
+        return isNews(`answer ${label}`, labels, stored, { label, from: stored.join(), to: labels.join() })
+      })
+      return Object.fromEntries(changed)
+    })
+    if (guestMeals.some((meals) => Object.keys(meals).length > 0)) found.guestMeals = guestMeals
     if (row.guests?.length && columns.every(({ use }) => use !== "guests")) found.inFile.guestsInName = "yes"
     return found
   })

@@ -9,6 +9,7 @@ import { NO, type QuestionKind, YES } from "../../schema"
 import type { PartnerChange } from "../partners"
 import { type AnswerColumn, askGroupsAreParties, type EventAsks, readColumns } from "./columns"
 import { compareAnswers, type PersonAnswers, type Stored } from "./compare"
+import { compareCouples } from "./couples"
 import { compareParties } from "./parties"
 import { comparePartners, withListedSpellings } from "./partners"
 import { type RowAnswers, ValueReader } from "./values"
@@ -25,7 +26,7 @@ type QuestionWrite = {
 export type AnswerWrites = {
   readonly questions: readonly QuestionWrite[]
   readonly people: readonly PersonAnswers[]
-  /** From a column of parties or hosts. New people have the id that `idOfRow` gives. */
+  /** From a column of parties or hosts, or a shared address. New people have the id that `idOfRow` gives. */
   readonly links: readonly PartnerChange[]
   readonly guestsAt: string | null
   readonly read: readonly string[]
@@ -66,7 +67,7 @@ export class AnswerImport {
   constructor(
     entries: readonly Entry[],
     private readonly event: EventAsks,
-    ask: Ask,
+    private readonly ask: Ask,
   ) {
     const named = entries.filter(({ placeholder, row }) => !placeholder && !row.isStopped)
     this.#columns = readColumns(named, event, ask)
@@ -84,13 +85,13 @@ export class AnswerImport {
     const comes = isForm && !uses.includes("reply") && ask(REGISTERED) === "yes"
     this.#rows = new Map(
       named.map((entry) => {
-        const read = reader.read(entry)
+        const party = splitParty(entry)
+        const read = reader.read(entry, party?.length)
         if (groupHeading && entry.row.hasColumn("groupName")) {
           read.party = entry.values.groupName
           entry.values.groupName = ""
           entry.given.delete("groupName")
         }
-        const party = splitParty(entry)
         if (party)
           read.guests =
             party.includes("") && read.guests?.length ? read.guests : [...new Set([...party, ...(read.guests ?? [])])]
@@ -145,14 +146,17 @@ export class AnswerImport {
       ({ use, heading }) => use === "guests" && !this.event.ownHeadings.guests.includes(heading),
     )
     comparePartners({ rows, people, mayClear }, stored, this.#people)
-    this.#links = compareParties({ rows, people, found: this.#people, heading: this.#partyHeading }, stored)
+    const file = { rows, people, found: this.#people, heading: this.#partyHeading }
+    this.#links = [...compareParties(file, stored), ...compareCouples(file, stored, this.event.eventId, this.ask)]
   }
 
   writes(): AnswerWrites {
     const rows = [...this.#rows.values()]
     const questions = this.#columns.flatMap(({ heading, use, question }): QuestionWrite[] => {
       if (use !== "CHOICE" && use !== "YES_NO" && use !== "MEAL" && use !== "TEXT") return []
-      const given = rows.flatMap(({ answers, guestMeals }) => [answers[heading] ?? [], guestMeals?.[heading] ?? []])
+      const given = rows.flatMap(({ answers, guestMeals = [] }) =>
+        [answers, ...guestMeals].map((own) => own[heading] ?? []),
+      )
       const labels = use === "YES_NO" ? [YES, NO] : use === "TEXT" ? [] : [...new Set(given.flat())]
       const kind = question?.kind ?? (given.some(({ length }) => length > 1) ? "MULTIPLE" : use)
       return question || labels.length > 0 ? [{ id: question?.id, heading, kind, labels }] : []

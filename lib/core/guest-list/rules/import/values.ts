@@ -23,8 +23,8 @@ export type RowAnswers = {
   /** The heading of the question whose yes has brought a guest. */
   guestAt?: string
   readonly answers: Record<string, string[]>
-  /** The dishes of their first guest, by the heading of their own. */
-  guestMeals?: Record<string, string[]>
+  /** The dishes of each of their guests, by the heading of their own. */
+  guestMeals?: Record<string, string[]>[]
 }
 
 type Meaning = Pick<Doubt, "options" | "assumed" | "multiple">
@@ -168,7 +168,21 @@ export class ValueReader {
     return all.filter((day) => !coming.includes(day) && daysWith((answer) => answer === NO || hasYes).includes(day))
   }
 
-  read(entry: Entry): RowAnswers {
+  /** A cell with as many known dishes as its row has people gives one to each. Any other is one dish, for all in the row's name. */
+  #dishes(entry: Entry, column: AnswerColumn, text: string, guests: number, inName: number): string[][] {
+    const known = new Set(this.#labels.get(column.heading)?.map(lettersOf))
+    const parts = text.split(/[/／,，;；、+&]| and /).map((part) => part.trim())
+    const isOneEach =
+      guests > 0 &&
+      parts.length === guests + 1 &&
+      parts.every((part) => part !== "" && known.has(lettersOf(part))) &&
+      !column.question?.options.some(({ label }) => label === text)
+    if (isOneEach) return parts.map((part) => this.#choice(entry, column, part))
+    return Array(inName + 1).fill(text === "" ? [] : this.#choice(entry, column, text))
+  }
+
+  /** `inName`: how many guests the row's name includes. */
+  read(entry: Entry, inName = 0): RowAnswers {
     const { kept, source } = entry.row
     const cells = this.columns.flatMap((column): [AnswerColumn, string][] => {
       const text = kept.find(({ heading }) => heading === column.heading)?.text
@@ -177,22 +191,30 @@ export class ValueReader {
         : []
     })
     const read: RowAnswers = { answers: {}, absentDays: this.#absentDays(entry, cells) }
+    const guestCells = cells.filter(([{ use }]) => use === "guests")
+    if (guestCells.length > 0) read.guests = guestCells.flatMap(([, text]) => readGuests(text))
+    const serveGuest = (at: number, heading: string, dishes: string[]): void => {
+      read.guestMeals ??= []
+      if (!read.guestMeals[at]?.[heading]?.length) read.guestMeals[at] = { ...read.guestMeals[at], [heading]: dishes }
+    }
+    // A column of the guest's dish goes before what the host's says.
+    for (const [column, text] of cells)
+      if (column.mealHeading) serveGuest(0, column.mealHeading, text === "" ? [] : this.#choice(entry, column, text))
     for (const [column, text] of cells) {
       const { heading, use } = column
-      if (use === "guests") read.guests = [...(read.guests ?? []), ...readGuests(text)]
       if (use === "party") read.party = text
       // Guests of somebody who does not come, such as a sponsor, are a party.
       if (use === "host") read.host = this.event.names.has(spellingKey(text)) ? text : ""
       if (use === "host" && read.host !== text) read.party ||= text
       if (use === "TEXT") read.answers[heading] = text === "" ? [] : [text.slice(0, GUEST_LIST_LIMITS.text)]
-      if (use === "CHOICE" || use === "MEAL")
+      if (use === "CHOICE")
         read.answers[heading] =
           text === "" ? [] : [...new Set(choicesIn(text, column).flatMap((part) => this.#choice(entry, column, part)))]
-      if (column.mealHeading)
-        read.guestMeals = {
-          ...read.guestMeals,
-          [column.mealHeading]: text === "" ? [] : this.#choice(entry, column, text),
-        }
+      if (use === "MEAL") {
+        const [own = [], ...others] = this.#dishes(entry, column, text, inName || (read.guests?.length ?? 0), inName)
+        read.answers[heading] = own
+        for (const [at, dishes] of others.entries()) serveGuest(at, heading, dishes)
+      }
       if (use === "YES_NO") {
         const answer = text === "" ? "none" : this.#ask(entry, heading, text, () => yesMeaning(text))
         read.answers[heading] = answer === "none" || !answer ? [] : [answer === NO ? NO : YES]
