@@ -1,11 +1,16 @@
+import type { ReactNode } from "react"
 import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
-import { ASSEMBLIES, takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
+import { Tick } from "@/components/ui/link-fields"
+import { ASSEMBLIES, hasGuestList, takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
 import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
-import { mayAnswerForm } from "@/lib/core/guest-list/queries/own"
+import { loadOwnParty, mayAnswerForm } from "@/lib/core/guest-list/queries/own"
+import type { PartyMember } from "@/lib/core/guest-list/schema/own"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
 import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
 import { leaveChoices } from "@/lib/core/presence/rules/scope"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import type { RefusedForm } from "../answer-form"
@@ -15,6 +20,30 @@ import { LINK, Section } from "../parts"
 import { ownWords, resultIn } from "../words"
 import { ownEvent } from "./data"
 import { datedTitle } from "./series"
+
+type PartyProps = { party: readonly PartyMember[]; ticked: string; locale: Locale }
+
+/** Says which guests follow the apologies, and asks about each partner whom the person answers for. */
+function PartyFields({ party, ticked, locale }: PartyProps): ReactNode {
+  const t = wordsFor(locale, "guestList")
+  const coming = party.filter(({ hasDeclined }) => !hasDeclined)
+  const guests = coming.filter(({ isGuest }) => isGuest).map(({ name }) => name)
+  const partners = coming.filter(({ isGuest }) => !isGuest)
+  const others = partners.filter(({ isAnsweredFor }) => !isAnsweredFor).map(({ name }) => name)
+  return (
+    <>
+      {guests.length > 0 ? <p className="my-2">{t("own.guestsFollow", { names: listed(guests, locale) })}</p> : null}
+      {partners
+        .filter(({ isAnsweredFor }) => isAnsweredFor)
+        .map(({ id, name }) => (
+          <Tick key={id} name="partners" value={id} isTicked={ticked.includes(id)}>
+            {t("own.partner.staysAway", { name })}
+          </Tick>
+        ))}
+      {others.length > 0 ? <p className="my-2">{t("own.partner.others", { names: listed(others, locale) })}</p> : null}
+    </>
+  )
+}
 
 /** The one page for asking leave. `?leave=` names what is chosen at first: a value of the form, or "copy:" and the person's copy. */
 export async function leavePage(link: string, search: URLSearchParams, refused?: RefusedForm): Promise<Response> {
@@ -47,6 +76,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
   const offered = [whole, ...days.flatMap(({ choices }) => choices.map(({ value }) => value))]
   const first = only && notice?.asksAbout !== "MEETING" ? whole : wanted
   const chosen = notice?.asksAbout === "NOTICE" ? undefined : offered.find((value) => value === first)
+  const party = hasGuestList(part.event) ? await loadOwnParty(delegate) : []
   return linkPage(
     {
       home: `/p/${link}`,
@@ -71,6 +101,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
         needsReason={ASSEMBLIES[settings.eventType].needsLeaveReason}
         countsAtOnce={takesDeclinesAtOnce(part.event)}
         asksDetails={ASSEMBLIES[settings.eventType].asksSubstituteDetails}
+        party={<PartyFields party={party} ticked={refused?.typed?.partners ?? ""} locale={locale} />}
         recipientId={chosen ? undefined : notice?.recipientId}
       />
       {leave.length > 0 ? (

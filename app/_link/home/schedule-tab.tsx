@@ -70,6 +70,12 @@ function withReplyLink(event: OwnEvent, address: string, { t }: OwnWords): OwnEv
   return { ...event, lines: [...event.lines, line] }
 }
 
+/** The card of a meeting says its lines, so that its row need not. */
+const withoutCardLines = (event: OwnEvent, meetingId: string): OwnEvent => ({
+  ...event,
+  lines: event.lines.filter((line) => line.meetingId !== meetingId || line.section !== "day"),
+})
+
 /** The days of all the home's events, and below them each bed and reply. */
 export function ownSchedule(home: Home, words: OwnWords, look: Look, lines: readonly HomeLine[] = []): ReactNode {
   const { now } = home
@@ -143,6 +149,7 @@ export async function scheduleTab(home: Home, words: OwnWords, look: Look): Prom
   const inDays = events
     .filter(({ part }) => !later.some(({ eventId }) => eventId === part.event.id))
     .map((event) => (standing ? withReplyLink(event, home.home, words) : event))
+    .map((event) => (carded?.group.length === 1 ? withoutCardLines(event, carded.entry.meetingId) : event))
   const hasCode =
     carded?.group.length === 1 && !carded.entry.away && dayOf(new Date(carded.entry.startsAt), zone) <= dayOf(now, zone)
   return (

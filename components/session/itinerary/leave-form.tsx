@@ -34,6 +34,8 @@ type Props = {
   countsAtOnce?: boolean
   /** The copy of a notice about something that is none of the choices. The form then answers that notice. */
   recipientId?: string
+  /** What it says and asks about the person's guests and partners. */
+  party?: ReactNode
 }
 
 /** Radio buttons, because a list cuts off long titles in large type. Of several days one is unfolded. */
@@ -90,6 +92,7 @@ export function LeaveForm(props: Props) {
       fields={recipientId ? { version, recipientId, answer: "LEAVE" } : { version }}
     >
       {recipientId ? null : <ScopeChoice {...props} />}
+      {recipientId ? null : props.party}
       {rules.leaveReasons.length === 0 ? (
         <Line
           name="reason"

@@ -37,7 +37,7 @@ export function invitationWords(
   entry: ItineraryEntry,
   before: InvitationState | undefined,
   facts: readonly string[],
-  frame: Pick<MailContent, "locale" | "title" | "button">,
+  frame: Pick<MailContent, "locale" | "title" | "button" | "greeting" | "lines">,
   t: Translator<"notices">,
 ): Pick<MailPayload, "subject" | "text" | "content"> {
   const off = entry.cancelled && !entry.removed ? "cancelled" : "withdrawn"

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import type { FormName } from "@/components/session/itinerary/post-form"
 import { acknowledgeVersion, type LinkedDelegate } from "@/lib/core/accounts/store/delegates"
+import { sendApologies } from "@/lib/core/guest-list/store/apologies"
 import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
 import { answerNotice } from "@/lib/core/notices/store/answer"
 import { putNewsAway } from "@/lib/core/notices/store/by-hand"
@@ -51,9 +52,11 @@ const answer = delegateForm("delegate.answer", answerInput, async (delegate: Lin
   return outcome.ok ? accept("answered") : outcome
 })
 
-const leave = delegateForm("delegate.leave", leaveInput, async (delegate, { version, scope, ...given }) => {
+const leave = delegateForm("delegate.leave", leaveInput, async (delegate, { version, scope, partners, ...given }) => {
   const fields = { scope, ...withSubstitute({ ...given, answer: "LEAVE" }) }
-  const outcome = await askLeave(delegate, fields, seen(version), clock.now())
+  const outcome = partners
+    ? await sendApologies(delegate, { ...fields, partnerIds: partners.split(" ") }, seen(version), clock.now())
+    : await askLeave(delegate, fields, seen(version), clock.now())
   return outcome.ok ? accept("leaveAsked") : outcome
 })
 

@@ -28,5 +28,8 @@ export const answerInput = detailedAnswerFields.extend({
   version,
   series: z.literal("all").optional(),
 })
-export const leaveInput = detailedAnswerFields.omit({ answer: true }).extend({ ...leaveFields.shape, version })
+/** `partners`: the ids of those who cannot come either, with spaces between them. */
+export const leaveInput = detailedAnswerFields
+  .omit({ answer: true })
+  .extend({ ...leaveFields.shape, version, partners: z.string().max(1000).optional() })
 export const withdrawLeaveInput = z.object({ presenceId: idInput })

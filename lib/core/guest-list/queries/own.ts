@@ -5,9 +5,9 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { takesAnswers } from "../rules/form"
-import type { BlankForm, OwnForm, OwnQuestion, PublishedOptions } from "../schema/own"
+import type { BlankForm, OwnForm, OwnQuestion, PartyMember, PublishedOptions } from "../schema/own"
 import { loadAttendees } from "./attendees"
-import { loadPartners } from "./party"
+import { loadParty } from "./party"
 import { loadQuestions, loadReplyForm } from "./questions"
 
 /** What the reply form asks. An option that stands for a session is offered once that is published. Callers check permissions. */
@@ -48,7 +48,7 @@ export async function loadOwnForm(
 ): Promise<OwnForm | null> {
   const blank = hasGuestList(event) ? await loadBlankForm(tx, event, published, now) : null
   if (!blank?.form.isOpen) return null
-  const party = await loadPartners(tx, participationId)
+  const party = (await loadParty(tx, participationId)).filter(({ isGuest }) => !isGuest)
   const people = await loadAttendees(tx, event.id, [participationId, ...party.map(({ id }) => id)])
   const own = people.find(({ id }) => id === participationId)
   const guests = people.filter(({ guestOfId }) => guestOfId === participationId)
@@ -57,6 +57,10 @@ export async function loadOwnForm(
   )
   return own ? { ...blank, own, guests, partners } : null
 }
+
+/** The partners and guests of the holder of a link. */
+export const loadOwnParty = ({ participationId }: DelegateActor): Promise<PartyMember[]> =>
+  loadParty(db(), participationId)
 
 /** Whether the holder of a link can answer on the reply form now. */
 export const mayAnswerForm = async (

@@ -14,7 +14,11 @@ export type BlankForm = {
   readonly days: readonly string[]
   readonly questions: readonly OwnQuestion[]
 }
-/** `isAnsweredFor`: they have no address, and the form's holder replies for them. */
+export type PartyMember = Readonly<
+  Record<"id" | "name", string> & Record<"isGuest" | "isAnsweredFor" | "hasDeclined", boolean>
+>
+
+/** `isAnsweredFor`: they have no address of their own, and the form's holder replies for them. */
 export type Partner = Attendee & { readonly isAnsweredFor: boolean }
 export type OwnForm = BlankForm & {
   readonly own: Attendee

@@ -11,6 +11,8 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { NEEDS_NO_PLACE } from "../queries/attendees"
+import { loadDeclinedParties } from "../queries/party"
+import { declinedPartyLines } from "../rules/party-lines"
 
 type Turned = { to: string; optionId: string; title: string; guest: string; isWaiting: boolean }
 
@@ -79,10 +81,14 @@ export async function confirmDecline(
   if (!hasGuestList(event) || (await tx.presence.count({ where })) === 0) return
   const { open, people } = await routedPeople(tx, event.id, [id])
   if (!people.some(({ route }) => hasOpenChannel(open, route))) return
+  const party = (await loadDeclinedParties(tx, [id])).get(id) ?? []
   const words = (locale: Locale): ToldWords => {
     const t = wordsFor(locale, "guestList")
-    const line = t("told.declined", { title: event.title })
-    return { title: t("told.declinedTitle"), body: "", lines: [line], short: { kind: "notice", gist: line } }
+    const lines = [
+      t("told.declined", { title: event.title }),
+      ...people.flatMap(({ name }) => declinedPartyLines(name, party, { t, locale })),
+    ]
+    return { title: t("told.declinedTitle"), body: "", lines, short: { kind: "notice", gist: lines.join(" ") } }
   }
   await tellPeople(tx, event, { key: `place:${newId()}`, to: [id], words }, now)
 }

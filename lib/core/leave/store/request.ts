@@ -21,32 +21,42 @@ export type LeaveRefusal =
   | { readonly code: "no_such_day" }
 
 /**
- * Asks for leave in the delegate's own name: from the event, from one meeting, for a day or for half of it, perhaps
+ * Asks for leave for somebody whom the delegate may answer for: from the event, from one meeting, for a day or for half of it, perhaps
  * with a substitute. Asking again for the same changes the reason; a refused request is open again. Somebody who asks leave for a part comes to the rest,
  * so the question about the event is answered with it. `version`: the published version they saw.
  */
-export const askLeave = (
+export async function writeLeave(
+  tx: Tx,
   delegate: DelegateActor,
+  participationId: string,
   { scope: part, ...given }: LeaveFields & Partial<AnswerFields>,
   version: number | null,
   now: Date,
-): Promise<Outcome<{ eventId: string }, LeaveRefusal>> =>
-  inTransaction(async (tx) => {
-    const { eventId, participationId } = delegate
-    const person = await lockPresence(tx, eventId, participationId)
-    if (!person) return refuse({ code: "no_such_event" })
-    const scope = await scopeIn(tx, eventId, part)
-    if (!scope.ok) return scope
-    const input = { about: { ...scope.value, noticeId: null }, seenVersion: version }
-    const fields = detailedAnswerFields.parse({ answer: "LEAVE", ...given })
-    const receipt = await sayPresence(tx, delegate, person, { ...input, fields }, now)
-    if (!receipt.ok || part.part === "event") return receipt
-    const about = { ...WHOLE_EVENT, noticeId: null }
-    const known = await tx.presence.findFirst({ where: { participationId, ...about, endedAt: null } })
-    const rest = answerFields.parse({ answer: "ATTEND" })
-    if (!known) await sayPresence(tx, delegate, person, { about, fields: rest, seenVersion: version }, now)
-    return accept({ eventId })
-  })
+): Promise<Outcome<{ eventId: string }, LeaveRefusal>> {
+  const { eventId } = delegate
+  const person = await lockPresence(tx, eventId, participationId)
+  if (!person) return refuse({ code: "no_such_event" })
+  const scope = await scopeIn(tx, eventId, part)
+  if (!scope.ok) return scope
+  const input = { about: { ...scope.value, noticeId: null }, seenVersion: version }
+  const fields = detailedAnswerFields.parse({ answer: "LEAVE", ...given })
+  const receipt = await sayPresence(tx, delegate, person, { ...input, fields }, now)
+  if (!receipt.ok || part.part === "event") return receipt
+  const about = { ...WHOLE_EVENT, noticeId: null }
+  const known = await tx.presence.findFirst({ where: { participationId, ...about, endedAt: null } })
+  const rest = answerFields.parse({ answer: "ATTEND" })
+  if (!known) await sayPresence(tx, delegate, person, { about, fields: rest, seenVersion: version }, now)
+  return accept({ eventId })
+}
+
+/** `writeLeave` for the delegate alone. */
+export const askLeave = (
+  delegate: DelegateActor,
+  fields: LeaveFields & Partial<AnswerFields>,
+  version: number | null,
+  now: Date,
+): ReturnType<typeof writeLeave> =>
+  inTransaction((tx) => writeLeave(tx, delegate, delegate.participationId, fields, version, now))
 
 async function scopeIn(
   tx: Tx,

@@ -3,6 +3,7 @@ import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { participantsOf } from "@/lib/core/people/queries/participants"
+import { oncePerSharedAddress } from "@/lib/core/people/queries/partners"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -55,7 +56,9 @@ export async function writeNotice(
     letterId: input.letterId,
     now,
   }
-  const copies = people.map((participationId) => ({
+  // An answer is each person's own.
+  const readers = hasGuestList(event) && !wantsAnswer ? await oncePerSharedAddress(tx, people) : people
+  const copies = readers.map((participationId) => ({
     participationId,
     changes: [],
     lines: () => [],

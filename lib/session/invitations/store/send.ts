@@ -6,6 +6,8 @@ import { routedPeople } from "@/lib/core/channels/queries"
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
+import { loadDeclinedParties, loadPartyContacts } from "@/lib/core/guest-list/queries/party"
+import { declinedPartyLines } from "@/lib/core/guest-list/rules/party-lines"
 import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { pageButton } from "@/lib/core/notices/rules/compose"
@@ -61,6 +63,9 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
   const known = new Map(stored?.rows?.map((row) => [row.participationId + row.meetingId, row]))
   const { open, people } = await routedPeople(tx, eventId, ids)
   const listedNow = new Map(people.map((person) => [person.id, person]))
+  const contacts = hasGuestList(event) && invitations ? await loadPartyContacts(tx, eventId) : undefined
+  const offIds = parts.filter(([, entries]) => entries.some(({ away, removed }) => away || removed)).map(([id]) => id)
+  const parties = hasGuestList(event) && offIds.length > 0 ? await loadDeclinedParties(tx, offIds) : undefined
   const organizer = await loadOrganizer(tx, open.get("mail")?.sign)
   const { address } = await loadBranding(event, tx)
   const languageOfPerson = await delegateLanguages(tx, eventId)
@@ -85,20 +90,29 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
       const before = known.get(participationId + entry.meetingId)
       const email = person?.email ?? before?.email
       const state =
-        (invitations || fitsNotice || before) && new Date(entry.endsAt) > now && nextInvitation(before, entry)
+        ((invitations && !contacts?.has(participationId)) || fitsNotice || before) &&
+        new Date(entry.endsAt) > now &&
+        nextInvitation(before, entry)
       if (!state || !email) return []
       const id = before?.id ?? randomUUID()
       rows.push({ ...state, id, eventId, participationId, meetingId: entry.meetingId, email })
       const line = personalEntry(participationId, entry, now, words)
       const time = times.get(entry.startsAt) ?? times.set(entry.startsAt, dayAndTime(line.start, zone, locale))
+      const name = person?.name ?? ""
+      const party = (state.cancelled && parties?.get(participationId)) || []
+      // Several people may read one address.
+      const whose = state.cancelled &&
+        name !== "" && {
+          greeting: t("mail.greeting", { name }),
+          lines: declinedPartyLines(name, party, { t: wordsFor(locale, "guestList"), locale }),
+        }
       const mail = invitationWords(
         entry,
         before,
         [time, entry.remote ? words.online : line.place, line.text],
-        { locale, title: event.shortTitle, button: pageButton("calendar", participationId, false, t) },
+        { locale, title: event.shortTitle, button: pageButton("calendar", participationId, false, t), ...whose },
         t,
       )
-      const name = person?.name ?? ""
       const payload = {
         eventId,
         name,

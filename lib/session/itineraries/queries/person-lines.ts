@@ -9,8 +9,9 @@ import { listedNames } from "../rules/listed-names"
 import { findNamedSeats } from "../rules/party-seats"
 import type { PlanSnapshot } from "../schema"
 
-/** Those whom the person answers for. */
-export const rows: PersonLines["rows"] = () => Prisma.sql`SELECT id FROM (${PARTY}) party WHERE "isAnsweredFor"`
+/** Those whom the person answers for, unless they have declined. */
+export const rows: PersonLines["rows"] = () =>
+  Prisma.sql`SELECT id FROM (${PARTY}) party WHERE "isAnsweredFor" AND NOT "hasDeclined"`
 const found = z.array(z.object({ id: z.string() }))
 
 /** The name of the person's table, and the seats of those whom they answer for. */

@@ -3,7 +3,7 @@ import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
-import { loadPartners } from "@/lib/core/guest-list/queries/party"
+import { loadParty } from "@/lib/core/guest-list/queries/party"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { findGroupSlots, foldSlots } from "@/lib/core/meetings/rules/group-slots"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
@@ -36,6 +36,8 @@ export type KnownAbsence = {
   readonly meetings: readonly MeetingTouched[]
   /** The names of their partners, who still come after these apologies. */
   readonly partners: readonly string[]
+  /** The names of their guests, whose places these apologies cancel. */
+  readonly guests: readonly string[]
   /** What saving frees at once, such as a bed. */
   readonly offers: readonly AnswerPart[]
   /** Approved leave covers the absence already, so neither a reason nor an approver is asked for. */
@@ -106,9 +108,11 @@ async function loadKnownAbsence(
   }
   const isAsked = absent && happened.what === "leave" && standingLeaveId === null
   const answers = isAsked ? await answersToAbsence(reading, absent, ({ passesRoles }) => !passesRoles) : []
-  const partners = person && happened.what === "leave" ? await loadPartners(reading.tx, person.id) : []
+  const party = person && happened.what === "leave" ? await loadParty(reading.tx, person.id) : []
+  const coming = party.filter(({ hasDeclined }) => !hasDeclined)
   return {
-    partners: partners.filter(({ hasDeclined }) => !hasDeclined).map(({ name }) => name),
+    partners: coming.filter(({ isGuest }) => !isGuest).map(({ name }) => name),
+    guests: coming.filter(({ isGuest }) => isGuest && !scope.meetingId && !scope.from).map(({ name }) => name),
     offers: answers
       .map(({ by, responder, lines }) => ({
         by,

@@ -10,8 +10,10 @@ export const POST = checkedRoute(
   { writes: true, bytes: LARGEST },
   async (request: Request, { params }: { params: Promise<{ link: string; form: string }> }) => {
     const page = new URL(request.url).searchParams.has("home") ? "?" : undefined
-    return takeForm(request, { ...(await params), page }, async () =>
-      Object.fromEntries(new URLSearchParams(await request.text())),
-    )
+    return takeForm(request, { ...(await params), page }, async () => {
+      const fields = new URLSearchParams(await request.text())
+      if (fields.has("partners")) fields.set("partners", fields.getAll("partners").join(" "))
+      return Object.fromEntries(fields)
+    })
   },
 )

@@ -44,11 +44,18 @@ export function PersonFields(props: Props): ReactElement {
       />
     </div>
   ) : null
-  const partners = absence?.partners.length ? (
-    <div className="col-span-full">
-      <Callout tone="amber" title={t("partnersStay", { names: listed(absence.partners, locale) })} />
-    </div>
-  ) : null
+  const partners = (
+    [
+      ["guestsFollow", absence?.guests ?? []],
+      ["partnersStay", absence?.partners ?? []],
+    ] as const
+  )
+    .filter(([, names]) => names.length > 0)
+    .map(([key, names]) => (
+      <div key={key} className="col-span-full">
+        <Callout tone="amber" title={t(key, { names: listed(names, locale) })} />
+      </div>
+    ))
   if (person && absence?.request)
     return (
       <form className="grid gap-3" onSubmit={submit}>
