@@ -12,5 +12,6 @@ export type TableActions = {
   readonly readPaste: Action<PasteInput, PasteReading>
   readonly readForm: Action<{ eventId: string; file: File }, string>
   readonly readName: Action<TypedInput, Omit<Proposal, "line">>
+  readonly link: Action<{ eventId: string; participationId: string }, { path: string }>
   readonly noticeText: Action<{ round: string; participationId: string }, string>
 }

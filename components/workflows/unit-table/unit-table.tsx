@@ -20,6 +20,7 @@ import type { GridRow } from "./place-cell"
 import { PlaceDialog } from "./place-dialog"
 import { PlaceGrid } from "./place-grid"
 import type { TableActions } from "./types"
+import { UnitLinks } from "./unit-links"
 import { type Pasted, rowIdOf, TYPED, usePaste } from "./use-paste"
 import { useTableWork } from "./use-table-work"
 
@@ -35,11 +36,11 @@ const FILTERS = {
 } as const satisfies Record<string, (row: PlaceRow) => boolean>
 type Filter = keyof typeof FILTERS
 
-/** `first`: a text that still has something to decide, such as the paragraph of a new meeting. */
-type Props = { table: Table; first: Pasted | null; actions: TableActions }
+/** `first`: a text that still has something to decide, such as the paragraph of a new meeting. `origin`: where links lead. */
+type Props = { table: Table; first: Pasted | null; origin: string | null; actions: TableActions }
 
 /** The table of places, with pasted text beside it. */
-export function UnitTable({ table, first, actions }: Props): ReactElement {
+export function UnitTable({ table, first, origin, actions }: Props): ReactElement {
   const t = useTranslations("unitTable")
   const { eventId, rows, may, paragraph } = table
   const paste = usePaste(first)
@@ -133,6 +134,7 @@ export function UnitTable({ table, first, actions }: Props): ReactElement {
             )}
           </Panel>
         ) : null}
+        {may.name && origin && !table.meetingId ? <UnitLinks {...{ table, origin }} action={actions.link} /> : null}
         {paragraph && !paste.pasted ? (
           <ParagraphPanel
             paragraph={paragraph}

@@ -190,6 +190,15 @@ describe("the poster", () => {
     ])
   })
 
+  it("has one line for an organisation's unnamed places at a table, under the organisation's first word", () => {
+    const paper = dinnerPaper([...Array(3).fill("Apex Homes"), "Mason & Reed", "Ann Young"], dinnerHall(3))
+    const people = paper.plan.people.map((guest, at) => (at < 4 ? { ...guest, entryKind: "placeholder" } : guest))
+    const lines = build({ ...paper, plan: { ...paper.plan, people } }, "poster").data.pages.flat(2)
+    expect(lines.map((line) => line.head ?? line.lines.join(" ")).join()).toBe(
+      "A,Apex Homes guests,M,Mason & Reed guests,Y,Ann Young",
+    )
+  })
+
   it("files a guest under the spelling that is stored for sorting, and other scripts last", () => {
     const paper = dinnerPaper(["王伟", "José García Álvarez", "Ann Young"], dinnerHall(3))
     const { event } = paper.plan

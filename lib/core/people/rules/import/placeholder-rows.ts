@@ -14,6 +14,12 @@ export const CONTACT_HEADING = /^(?:联系人|联络[员人]|contact(?: person)?
 const keptUnder = ({ kept }: PersonRow, pattern: RegExp): string | undefined =>
   kept.find(({ heading }) => pattern.test(heading))?.text
 
+/** True for a name such as "Harlow Bank guest 2" beside that organisation. */
+function isGuestOfUnit(name: string, unit: string): boolean {
+  const rest = name.slice(unit.length).trim()
+  return unit !== "" && rest !== "" && name.toLowerCase().startsWith(`${unit.toLowerCase()} `) && isStandInName(rest)
+}
+
 /** The places that a row asks for: in its name, or by a unit beside 待定 or beside no name. */
 function requestIn({ row, values }: Entry, mayBeBlank: boolean, units: readonly string[]): PlaceRequest | null {
   const written = isStandInName(values.name) ? values.name : writtenIn(row, "name")
@@ -29,7 +35,7 @@ function requestIn({ row, values }: Entry, mayBeBlank: boolean, units: readonly 
 /** Reads the name and the unit of a form or a row. Null if they are those of a person. */
 export function readPlaceFields(name: string, unit: string): PlaceRequest | null {
   if (unit === "") return readPlaceRequest(name)
-  if (name === "" || name === unit || isPendingName(name) || isStandInName(name)) {
+  if (name === "" || name === unit || isPendingName(name) || isStandInName(name) || isGuestOfUnit(name, unit)) {
     const contact = { name: "", phone: "", email: "" }
     const request = readPlaceRequest(unit, true)
     return request?.isExplicit ? request : { unit, post: "", count: 1, contact, remark: "", isExplicit: true }
@@ -84,7 +90,11 @@ export function matchPlaceholders(
   existing: readonly ListedPerson[],
   imported: ReadonlyMap<string, Imported>,
 ): Map<Entry, ListedPerson> {
-  const places = groupedBy(existing, ({ id, name }) => imported.get(id)?.name ?? name)
+  const places = groupedBy(existing, ({ id, name: listedName, unit }) => {
+    const name = imported.get(id)?.name ?? listedName
+    // Earlier releases stored such a place as a person.
+    return isGuestOfUnit(name, unit) ? unit : name
+  })
   const matched = new Map<Entry, ListedPerson>()
   for (const entry of entries.filter(({ placeholder }) => placeholder)) {
     const listed = places.get(entry.values.unit)?.shift()

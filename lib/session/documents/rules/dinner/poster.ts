@@ -1,3 +1,4 @@
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { spellingOf } from "@/lib/core/people/rules/name-order"
 import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -38,7 +39,15 @@ type Column = PosterDocument["pages"][number][number][number][]
 function listGuests(paper: Paper, { tables }: Dinner, order: DocumentInput["order"]): Listed[] {
   const guests = new Map(tables.flatMap((table) => table.guests.map(({ id, name }) => [id, { name, table }] as const)))
   const seated = [...peopleById(paper).values()].filter(({ id }) => guests.has(id))
-  const { sorted, titleOf } = orderForIndex(paper, seated, order)
+  // An organisation's unnamed places at one table are one entry. The comma files it under its first word.
+  const entries = groupedBy(seated, (person) =>
+    isPlaceholder(person) ? `${guests.get(person.id)?.table.id} ${person.name}` : person.id,
+  )
+  const filed = [...entries.values()]
+    .flatMap((people) => people.slice(0, 1))
+    .map((person) => (isPlaceholder(person) ? { ...person, name: person.name.replace(/,? /, ", ") } : person))
+  const units = new Map(seated.filter(isPlaceholder).map(({ id, name }) => [id, name]))
+  const { sorted, titleOf } = orderForIndex(paper, filed, order)
   const isAlphabetical = areMostlyLatin(paper.plan.people, paper.assembly)
   const isOther = (person: Participant): boolean =>
     isAlphabetical && !isSetAsLatin(spellingOf(person, paper.plan.event.settings), paper.assembly)
@@ -51,7 +60,9 @@ function listGuests(paper: Paper, { tables }: Dinner, order: DocumentInput["orde
       const { label, main, name: tableName = "" } = guest.table
       const table = isBareNumber(label) ? paper.t("dinner.number", { label }) : label
       const numberWidth = LEADER + ems(table, "serif")
-      const ways = nameLines(withHonorific(paper, person.id, guest.name), "serif", "ordinary")
+      const unit = units.get(person.id)
+      const name = unit ? paper.t("dinner.guestsOf", { unit }) : withHonorific(paper, person.id, guest.name)
+      const ways = nameLines(name, "serif", "ordinary")
       const tableWidth = numberWidth + (tableName ? ems(tableName, "serif") * TABLE_NAME + 0.5 : 0)
       return [{ head: headOf(person), ways, table, tableName, tableWidth, leastWidth: main ? tableWidth : numberWidth }]
     })
