@@ -83,11 +83,16 @@ function receiptsIn(rows: Read, answers: readonly StandingAnswer[], hasLooked: H
     })
 }
 
-/** `refusalsSent`: the ids of the refused answers whose refusal has left the outbox, which is in no file. */
+/**
+ * What is in no file. `refusalsSent`: the ids of the refused answers whose refusal has left the outbox. `informed`: of the people who
+ * know their schedule without a notice.
+ */
+export type KnownOfNotices = Readonly<Record<"refusalsSent" | "informed", readonly string[]>>
+
 function facts(
   rows: Read,
   { answers, event }: PresenceFacts & { readonly event: Pick<EventHead, "kind"> },
-  refusalsSent: readonly string[] = [],
+  { refusalsSent, informed }: KnownOfNotices = { refusalsSent: [], informed: [] },
 ): { notices: NoticeFacts } {
   const hasLooked = visitsIn(rows)
   const places = byId(rows.Participation)
@@ -101,14 +106,20 @@ function facts(
     answers.filter(is).map(({ participationId }) => participationId)
   const sentTo = new Set(rows.NoticeRecipient.map(({ participationId }) => participationId))
   const persons = byId(rows.Person)
+  const addressOf = (personId: string): string => rowAt(persons, personId).email.toLowerCase()
+  // A partner hears through a party with no address of their own, or with the one that was written to.
   const toldParties = new Set(
-    rows.Participation.filter(({ id }) => sentTo.has(id)).flatMap(({ id, partnerId }) => [id, partnerId ?? id]),
+    rows.Participation.filter(({ id }) => sentTo.has(id)).flatMap(({ id, partnerId, personId }) =>
+      [id, partnerId ?? id].flatMap((party) => [`${party} `, `${party} ${addressOf(personId)}`]),
+    ),
   )
   // Sending asks the same in SQL (store/create.ts, and `loadPartyContacts` for partners).
   const isToldByHost = ({ id, guestOfId, partnerId, personId }: Read["Participation"][number]): boolean =>
-    (Boolean(guestOfId) || toldParties.has(id) || toldParties.has(partnerId ?? id)) &&
-    !rowAt(persons, personId).email &&
-    !rowAt(persons, personId).phone
+    (addressOf(personId) !== "" || !rowAt(persons, personId).phone) &&
+    ((Boolean(guestOfId) && addressOf(personId) === "") ||
+      [id, partnerId ?? id].some((party) => toldParties.has(`${party} ${addressOf(personId)}`)))
+  const declined = who((given) => isForWholeEvent(given) && given.answer === "LEAVE" && given.decision === "APPROVED")
+  const needsNone = new Set([...sentTo, ...informed, ...declined])
   const [first] = sortedBy(rows.Notice, ({ createdAt }) => [millisecondsOf(createdAt)])
   // The absence of somebody without a mandate is approved in nobody's name, and the rules for leave do not hold for it.
   const leaves = answers
@@ -120,7 +131,7 @@ function facts(
     notices: {
       firstSentAt: first ? toMinutes(new Date(first.createdAt)) : null,
       never: rows.Participation.filter(
-        (place) => receipts.length > 0 && place.category !== "STAFF" && !sentTo.has(place.id) && !isToldByHost(place),
+        (place) => receipts.length > 0 && place.category !== "STAFF" && !needsNone.has(place.id) && !isToldByHost(place),
       ).map(({ id }) => id),
       unanswered: whose("unanswered"),
       unseen: whose("unseen"),

@@ -55,15 +55,15 @@ const IS_DESK_ABSENCE = Prisma.sql`(said.answer <> 'ATTEND' AND e.kind <> 'meeti
   AND EXISTS (SELECT FROM "LateChange" WHERE "eventId" = e.id AND record->>'presenceId' = said.id
     AND record->>'bar' IS NULL AND NOT record @> '{"wasRequest": true}'))`
 
-/** SQL: the first sign since message `m` that its reader knows. A later notice about the plan serves for an earlier one, and a successor for its paper. */
+/** SQL: the first sign since message `m` that its reader knows. A later notice about the plan serves for an earlier one and for the invitation to reply, and a successor for its paper. */
 const KNOWN = Prisma.sql`
   SELECT m.how, m."toldAt" AS at, CASE m.how WHEN 'page' THEN 1 ELSE 0 END AS nth WHERE m."toldAt" IS NOT NULL
   UNION ALL SELECT CASE WHEN r."readAt" >= m."createdAt" THEN 'receipt' ELSE 'sent' END, greatest(r."readAt", r."mailedAt"), 1
     FROM "NoticeRecipient" r JOIN "Notice" later ON later.id = r."noticeId"
     WHERE r."participationId" = place.id AND (later.id IN (n.id, successor.id)
-        OR later.kind = 'PUBLISHED' AND n.kind = 'PUBLISHED' AND later.id > n.id)
+        OR later.kind = 'PUBLISHED' AND (m.kind = 'invite' OR n.kind = 'PUBLISHED' AND later.id > n.id))
       AND (r."readAt" >= m."createdAt" OR m.kind = 'notice' AND m.failure IS NULL AND r."mailedAt" >= m."createdAt"
-        OR later.id <> n.id AND r."mailedAt" >= m."createdAt")
+        OR later.id IS DISTINCT FROM n.id AND r."mailedAt" >= m."createdAt")
   UNION ALL SELECT 'receipt', said."saidAt", 1 FROM "Presence" said, "NoticeRecipient" r
     WHERE r."noticeId" = n.id AND r."participationId" = place.id AND ${saidAbout}
       AND said."saidAt" > greatest(m."createdAt", (m.words->>'unheardAt')::timestamptz) AND NOT ${IS_DESK_ABSENCE}

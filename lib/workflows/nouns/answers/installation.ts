@@ -1,7 +1,7 @@
 import { installation as cars } from "@/lib/cars/cars/queries/installation"
 import type { Installation } from "@/lib/core/contracts/facts"
 import type { ByNoun } from "@/lib/core/contracts/noun"
-import { installation as notices } from "@/lib/core/notices/queries/refusals-sent"
+import { installation as notices } from "@/lib/core/notices/queries/installation"
 import { installation as presence } from "@/lib/core/presence/queries/presence"
 import { installation as attendance } from "@/lib/day/attendance/queries/mandates"
 import { installation as duty } from "@/lib/day/duty/queries"

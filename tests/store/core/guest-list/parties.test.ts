@@ -1,4 +1,8 @@
-import { expect, test, vi } from "vitest"
+import { expect, onTestFinished, test, vi } from "vitest"
+import { FORMS } from "@/app/p/[link]/forms/forms"
+import { personalUnitPage } from "@/app/p/[link]/unit/personal-link"
+import { inviteByMail } from "@/lib/session/invitations/store/send"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { GET as replyForm } from "@/app/p/[link]/reply/route"
 import { GET as home } from "@/app/p/[link]/route"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
@@ -11,7 +15,7 @@ import { participantInput } from "@/lib/core/people/schema"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { textIn } from "@/lib/kernel/worded"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { partiesOf } from "@/lib/seating/rules/parties"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
@@ -21,6 +25,12 @@ import { replyPageFor } from "@/lib/workflows/personal-page/store/reply"
 import { remarksOf } from "@/lib/workflows/publishing/queries/addressees"
 import { firstLinesOf } from "@/lib/workflows/publishing/queries/first-lines"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { switchOn } from "@/tests/store/core/channels/sending"
+import { invitePeople } from "@/lib/core/guest-list/store/form"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { drainOutbox } from "@/lib/core/notices/store/drain"
+import { mailNewAddresses } from "@/lib/workflows/publishing/store/new-addresses"
+import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { freshDatabase } from "@/tests/support/database"
 import { conference, NOW } from "./conference"
 
@@ -235,4 +245,132 @@ test("rows of places without a name are all kept, with their reply", async () =>
   accepted(await addPeople(text))
   expect((await loadAttendees(db(), eventId)).map(({ reply }) => reply)).toEqual(Array(8).fill("COMING"))
   expect(writtenBy(await preview(text))).toBe(0)
+})
+
+const SHARED = `Name,Email
+Al Orr,orr@example.org
+Bo Orr,ORR@example.org
+Cy Fox,office@example.org
+Di Kew,office@example.org
+Ed Lee,office@example.org`
+
+test("two rows with one address are a couple, unless the user or the file says otherwise", async () => {
+  const { eventId, addPeople, preview, setCell } = await conference()
+  const shown = await preview(SHARED)
+  const asked = shown.questions.find(({ code }) => code === "couples")
+  expect(asked).toMatchObject({ answer: "yes", data: { pairs: 1 } })
+  const warned = [...JSON.stringify(shown).matchAll(/"email_twice".*?"name":"(\w+)/g)].map(([, name]) => name)
+  expect([...new Set(warned)].sort()).toEqual(["Cy", "Di"])
+  accepted(await addPeople(SHARED, { [asked.key]: "no" }))
+  expect([await parties(eventId), writtenBy(await preview(SHARED))]).toEqual(["A B C D E", 0])
+  accepted(await addPeople(SHARED, { [asked.key]: "yes" }))
+  expect(await parties(eventId)).toBe("AB C D E")
+  accepted(await setCell("Al Orr", "partner", ""))
+  expect(writtenBy(await preview(SHARED))).toBe(0)
+  accepted(await addPeople("Name,Email,Party\nFlo Ash,f@example.org,Ash\nGus Elm,f@example.org,\nHal Ash,,Ash"))
+  expect(await parties(eventId)).toBe("A B C D E FH G")
+})
+
+test("the dishes in the row of a party are one for each, or one for all", async () => {
+  const { eventId, addPeople, preview, table } = await conference()
+  const text = "Name,Main course\nAl and Bo Orr,Beef / Salmon\nCy and Di Fox,Salmon\nEd Lee,Beef\nFlo and Gus Ash,Mac and cheese"
+  accepted(await addPeople(text))
+  const meals = Object.entries(await table()).map(([name, cells]) => `${name[0]} ${cells["Main course"]}`)
+  expect(meals.sort().join()).toBe("A Beef,B Salmon,C Salmon,D Salmon,E Beef,F Mac and cheese,G Mac and cheese")
+  expect(await db().questionOption.count({ where: { question: { eventId } } })).toBe(3)
+  expect(writtenBy(await preview(text))).toBe(0)
+})
+
+async function couples() {
+  const forum = await conference()
+  await forum.addProgramme()
+  accepted(await forum.addPeople(`${SHARED.split("\nCy")[0]}\nCy and Di Fox,fox@example.org\nEd Lee,lee@example.org`))
+  await forum.openForm()
+  accepted(await seatEverybody(forum.actor, { eventId: forum.eventId }))
+  await forum.publish()
+  vi.spyOn(clock, "now").mockReturnValue(NOW)
+  onTestFinished(() => vi.restoreAllMocks())
+  const read = async (name, query = "") => {
+    const link = await forum.linkOf(name)
+    return (await home(new Request(`http://localhost/p/${link}${query}`), { params: Promise.resolve({ link }) })).text()
+  }
+  const apologise = async (name, fields = {}) =>
+    editPlan(FORMS.get("leave"))(await forum.delegateOf(name), { version: "1", scope: "event", reason: "", ...fields })
+  const declined = async () =>
+    (await loadAttendees(db(), forum.eventId)).flatMap(({ name, reply }) => (reply === "DECLINED" ? name : [])).sort()
+  return { ...forum, read, apologise, declined }
+}
+
+test("a couple with one address gets one notice, and either answers for the other", async () => {
+  const { eventId, idOf, delegateOf, read } = await couples()
+  expect(await loadInvitees(db(), eventId, false)).not.toContain(await idOf("Bo Orr"))
+  const copies = async (name) => db().noticeRecipient.count({ where: { participationId: await idOf(name) } })
+  expect([await copies("Al Orr"), await copies("Bo Orr")]).toEqual([1, 0])
+  for (const name of ["Al Orr", "Bo Orr"])
+    expect((await replyPageFor(await delegateOf(name), NOW)).partners).toMatchObject([{ isAnsweredFor: true }])
+  vi.spyOn(clock, "now").mockReturnValue(new Date("2027-01-14T18:00:00Z"))
+  expect((await read("Al Orr")).match(/Bo Orr at Dinner/g)).toHaveLength(1)
+})
+
+test("apologies name the guests who follow, and cover a partner only on request", async () => {
+  const { read, apologise, declined, idOf } = await couples()
+  expect(await read("Cy Fox", "?leave=event")).toContain("also cancels the place of Di Fox")
+  expect(await read("Al Orr", "?leave=event")).toContain("Bo Orr cannot come either")
+  expect(await read("Cy Fox")).toContain("Di Fox at")
+  accepted(await apologise("Cy Fox"))
+  expect(await read("Cy Fox")).not.toContain("Di Fox at")
+  expect(await apologise("Al Orr", { partners: await idOf("Ed Lee") })).toMatchObject({
+    refusal: { code: "no_such_person" },
+  })
+  expect(await declined()).toEqual(["Cy Fox", "Di Fox"])
+  accepted(await apologise("Al Orr", { partners: await idOf("Bo Orr") }))
+  expect(await declined()).toEqual(["Al Orr", "Bo Orr", "Cy Fox", "Di Fox"])
+})
+
+test("the mails after apologies say who is no longer expected, and whose place stands", async () => {
+  vi.stubEnv("SMTP_URL", "smtp://mail.invalid")
+  onTestFinished(() => vi.unstubAllEnvs())
+  const { apologise, idOf, event, eventId } = await couples()
+  const id = await idOf("Al Orr")
+  const entries = itinerariesOf((await latestPublished(db(), eventId)).snapshot, new Set([id])).get(id)
+  const own = await event()
+  const asking = { ...own, settings: { ...own.settings, notices: { ...own.settings.notices, invitations: true } } }
+  const invite = (parts) => transaction((tx) => inviteByMail(tx, asking, parts, NOW))
+  expect(await invite([id, await idOf("Bo Orr")].map((each) => [each, entries.slice(0, 1)]))).toBe(1)
+  accepted(await apologise("Al Orr"))
+  await invite([[id, [{ ...entries[0], cancelled: true, removed: true }]]])
+  const mails = (await db().outboxMessage.findMany()).map(({ payload }) => payload.text)
+  const last = mails.filter((text) => text.includes("No longer expected: Al Orr."))
+  expect(last).toEqual(Array(2).fill(expect.stringMatching(/Dear Al Orr,.*Still expected: Bo Orr\./s)))
+})
+
+test("a sponsor's numbered guests are held places, which its link can name before any notice", async () => {
+  const { eventId, addPeople, preview, linkOf } = await conference()
+  const text = "Name,Company\nAl Orr,Harlow Bank\nHarlow Bank guest 1,Harlow Bank\nHarlow Bank guest 2,Harlow Bank"
+  accepted(await addPeople(text))
+  expect(await db().participation.count({ where: { eventId, person: { isPlaceholder: true } } })).toBe(2)
+  expect(writtenBy(await preview(text))).toBe(0)
+  const link = await linkOf("Harlow Bank")
+  const page = await personalUnitPage(link, new Request(`http://localhost/p/${link}/unit`))
+  expect(await page.text()).toContain("forms/unit-places")
+})
+
+test("whoever gets an address and their mail after publication is no longer to be told", async () => {
+  await switchOn({ kind: "mail", url: "smtp://mail.invalid", sign: "office@example.org" })
+  const { actor, eventId, addPeople, addProgramme, openForm, publish } = await conference()
+  vi.spyOn(clock, "now").mockReturnValue(NOW)
+  onTestFinished(() => vi.restoreAllMocks())
+  await addProgramme()
+  accepted(await addPeople("Name,Email\nAl Orr,al@example.org\nBo Kew,"))
+  await openForm()
+  accepted(await invitePeople(actor, { eventId, body: "", toAll: false }, NOW))
+  await publish()
+  const later = new Date(NOW.getTime() + 600_000)
+  const untold = async () => (await untoldFor(actor, later)).matters.flatMap(({ open }) => open.map(({ kind }) => kind))
+  expect((await untold()).sort()).toEqual(["invite", "notice"])
+  accepted(await addPeople("Name,Email\nBo Kew,bo@example.org"))
+  await mailNewAddresses(later)
+  await rewordOutbox(later)
+  await drainOutbox(() => later, { send: async () => ({ sent: true }), close: vi.fn() })
+  expect(await untold()).toEqual([])
 })
