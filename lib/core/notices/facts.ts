@@ -131,7 +131,8 @@ function facts(
     notices: {
       firstSentAt: first ? toMinutes(new Date(first.createdAt)) : null,
       never: rows.Participation.filter(
-        (place) => receipts.length > 0 && place.category !== "STAFF" && !needsNone.has(place.id) && !isToldByHost(place),
+        (place) =>
+          receipts.length > 0 && place.category !== "STAFF" && !needsNone.has(place.id) && !isToldByHost(place),
       ).map(({ id }) => id),
       unanswered: whose("unanswered"),
       unseen: whose("unseen"),

@@ -28,5 +28,7 @@ it.each([
       { id: "karl", email: "", phone: "", ...address },
     ],
   }
-  expect(noticeFacts.of(rows, { answers, event: { kind: "SESSION" } }, { refusalsSent: [], informed }).notices.never).toEqual(never)
+  expect(
+    noticeFacts.of(rows, { answers, event: { kind: "SESSION" } }, { refusalsSent: [], informed }).notices.never,
+  ).toEqual(never)
 })

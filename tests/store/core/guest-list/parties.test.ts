@@ -1,14 +1,14 @@
 import { expect, onTestFinished, test, vi } from "vitest"
 import { FORMS } from "@/app/p/[link]/forms/forms"
-import { personalUnitPage } from "@/app/p/[link]/unit/personal-link"
-import { inviteByMail } from "@/lib/session/invitations/store/send"
-import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { GET as replyForm } from "@/app/p/[link]/reply/route"
 import { GET as home } from "@/app/p/[link]/route"
+import { personalUnitPage } from "@/app/p/[link]/unit/personal-link"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { loadInvitees, replyFormFor } from "@/lib/core/guest-list/queries/form"
 import { createWithParty } from "@/lib/core/guest-list/store/edit"
+import { invitePeople } from "@/lib/core/guest-list/store/form"
 import { writtenBy } from "@/lib/core/imports/schema/preview"
+import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
 import { draftOf, sentOf } from "@/lib/core/people/rules/typed-value"
 import { participantInput } from "@/lib/core/people/schema"
@@ -19,18 +19,18 @@ import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { partiesOf } from "@/lib/seating/rules/parties"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { inviteByMail } from "@/lib/session/invitations/store/send"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { replyPageFor } from "@/lib/workflows/personal-page/store/reply"
 import { remarksOf } from "@/lib/workflows/publishing/queries/addressees"
 import { firstLinesOf } from "@/lib/workflows/publishing/queries/first-lines"
-import { accepted } from "@/tests/store/workflows/publishing/flow"
-import { switchOn } from "@/tests/store/core/channels/sending"
-import { invitePeople } from "@/lib/core/guest-list/store/form"
-import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
-import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { mailNewAddresses } from "@/lib/workflows/publishing/store/new-addresses"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
+import { switchOn } from "@/tests/store/core/channels/sending"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { conference, NOW } from "./conference"
 
@@ -273,7 +273,8 @@ test("two rows with one address are a couple, unless the user or the file says o
 
 test("the dishes in the row of a party are one for each, or one for all", async () => {
   const { eventId, addPeople, preview, table } = await conference()
-  const text = "Name,Main course\nAl and Bo Orr,Beef / Salmon\nCy and Di Fox,Salmon\nEd Lee,Beef\nFlo and Gus Ash,Mac and cheese"
+  const text =
+    "Name,Main course\nAl and Bo Orr,Beef / Salmon\nCy and Di Fox,Salmon\nEd Lee,Beef\nFlo and Gus Ash,Mac and cheese"
   accepted(await addPeople(text))
   const meals = Object.entries(await table()).map(([name, cells]) => `${name[0]} ${cells["Main course"]}`)
   expect(meals.sort().join()).toBe("A Beef,B Salmon,C Salmon,D Salmon,E Beef,F Mac and cheese,G Mac and cheese")
