@@ -14,7 +14,7 @@ const WAITING_DAYS = 14
 export const IS_DERIVED = Prisma.sql`(m.words->'isDerived' IS NOT NULL)`
 
 /** SQL: the subject of the derived message `m` in event `e`. A person gets one text for each. */
-export const DERIVED_SUBJECT = Prisma.sql`CASE WHEN e.kind = 'office' OR m.kind = 'cars' THEN 'facts of ' || m.kind ELSE 'plan' END`
+export const DERIVED_SUBJECT = Prisma.sql`CASE WHEN e.kind = 'office' OR m.kind IN ('cars', 'staff') THEN 'facts of ' || m.kind ELSE 'plan' END`
 
 /** SQL: when all that message `m` says is over. Null unless it names its end, or each of its lines does. */
 const OVER_AT = Prisma.sql`to_timestamp(60 * coalesce((m.words->>'until')::float8, (SELECT max((line->>'until')::float8)

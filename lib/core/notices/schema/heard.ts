@@ -19,6 +19,8 @@ export type WaitingMessage = { readonly participationId: string; readonly round:
 /** What the publishing of a plan, and words that come with a late change, have in place of a noun. */
 export const PLAN_PART = "plan"
 export const REMARK_PART = "remark"
+/** The meetings that staff hear of without attending. The key is a meeting's id, and the value the number of a version. */
+export const STAFF_PART = "staff"
 
 /** The key of what a notice opens with: being invited, and for a small meeting also its time, place and agenda. */
 export const INVITATION = "invitation"

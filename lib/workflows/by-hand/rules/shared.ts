@@ -14,7 +14,7 @@ export type SharedPart = {
 }
 
 /** Stored messages that others may read too. A decision on leave or a suggestion is told to its person alone. */
-const FOR_SEVERAL = ["notice", "reminder", "upcoming", "delay", "staff"]
+const FOR_SEVERAL = ["notice", "reminder", "upcoming", "delay"]
 
 export const OPENING = factId({ part: PLAN_PART, key: INVITATION })
 
@@ -93,6 +93,7 @@ export function sharedPart(
 ): SharedPart | null {
   const first = readers.find(({ words }) => words.topic !== "")
   if (!first || open.length + rest.length < 2) return null
-  if (first.news) return first.subject === "plan" ? derivedPart(readers, first, usualTitle) : null
+  if (first.news)
+    return first.subject === "plan" || first.kind === "staff" ? derivedPart(readers, first, usualTitle) : null
   return FOR_SEVERAL.includes(first.kind) ? storedPart(readers, first) : null
 }

@@ -1,7 +1,7 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { possibleBeliefs, withoutUnheardChanges } from "@/lib/core/notices/rules/heard"
 import { storedArrangement } from "@/lib/core/notices/schema/arrangement"
-import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
+import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART, STAFF_PART } from "@/lib/core/notices/schema/heard"
 import { aboutAbsence } from "@/lib/core/presence/rules/remarks"
 import { scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
@@ -27,6 +27,7 @@ import { meetingKeyOf } from "../rules/plan-facts"
 import type { News, NewsLine, NewsWords, Opening } from "../schema/news"
 import { arrangedInUse } from "./first-lines"
 import { loadPlanNews, type PlanBeliefs } from "./plan-news"
+import { loadStaffLines } from "./staff-news"
 
 type Reading = Omit<PublishedReading, "plan">
 type Heard = ReadonlyMap<string, readonly HeardRow[]>
@@ -152,6 +153,7 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
   const plan = step?.after ?? (await latestPublished(tx, event.id))?.snapshot
   const published = plan && { ...reading, plan }
   const ofPlan = published && (await loadPlanNews(published, beliefsAbout(PLAN_PART, heard) as PlanBeliefs, step))
+  const ofStaff = published && (await loadStaffLines(published, beliefsAbout(STAFF_PART, heard) as PlanBeliefs))
   const isWithFirstNotice = [...heard.values()].some((rows) =>
     rows.some(({ key, value }) => key === INVITATION && value === 0),
   )
@@ -186,7 +188,8 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
       rows.filter(({ part, key }) => part === REMARK_PART && !hasNews(key)),
       { now: reading.now, meetings: plan?.meetings ?? [], absences: absences.get(id)?.map(scopeOf) ?? [] },
     )
-    const count = lines.length + nouns.length + remarks.length
+    const staffLines = ofStaff?.get(id) ?? []
+    const count = lines.length + staffLines.length + nouns.length + remarks.length
     const only = count === 1 && !roles ? nouns[0] : undefined
     if (!openingIn && !roles && count === 0) continue
     const isExcused = remarks.some(({ key }) => key === aboutAbsence(WHOLE_EVENT))
@@ -202,13 +205,16 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
       const planLines = lines.map((line) => line(locale))
       const isShared = planLines.some(({ forGroup }) => forGroup)
       const ownTitle =
-        only && messageOfData(wordsFor(locale, only.noun), "mail.title", { news: newsIn(only.differences.get(id)) })
+        staffLines.length > 0
+          ? wordsFor(locale, "tasks")("staffNews.title")
+          : only && messageOfData(wordsFor(locale, only.noun), "mail.title", { news: newsIn(only.differences.get(id)) })
       return {
         title: opening?.title ?? ownTitle ?? titles(locale)[isShared ? "programme" : roles ? "roles" : "personal"],
         opening: isExcused && opening?.isFirst ? forExcused(opening) : opening,
         mail: mail && (() => mail(locale, planLines)),
         lines: [
           ...planLines,
+          ...staffLines.map((line) => line(locale)),
           ...(roles?.(locale) ?? []),
           ...remarks.map(({ key, words }) => ({
             factId: factId({ part: REMARK_PART, key }),

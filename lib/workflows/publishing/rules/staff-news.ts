@@ -1,3 +1,4 @@
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
@@ -6,10 +7,21 @@ export type MovedMeeting = { readonly was: Meeting; readonly is: Meeting }
 
 /** A task or shift. `meetingId`: the meeting that it follows. `instants`: when it begins, and when it ends or is due. */
 export type StaffWork = {
+  readonly kind: "shift" | "task" | "finishedTask"
   readonly ids: readonly string[]
   readonly meetingId: string | null
   readonly instants: readonly Date[]
-  readonly isShift: boolean
+  /** Whether its people get messages of their own about its meeting. */
+  readonly followsMeeting: boolean
+}
+
+/** What decides who hears of a move. `staffIds`: the listed staff, where they are one audience. `parentIds`: by the id of each part. */
+export type Workforce = {
+  readonly staffIds: readonly string[] | null
+  readonly work: readonly StaffWork[]
+  readonly parentIds: ReadonlyMap<string, string | null>
+  readonly presence: Presence
+  readonly zone: Zone
 }
 
 /** The published meetings still to come whose time or room changes, or that are cancelled, deleted or restored. */
@@ -21,34 +33,44 @@ export const findMovedMeetings = (before: PlanSnapshot, after: PlanSnapshot, now
       (["startsAt", "endsAt", "roomId", "cancelled"] as const).some((key) => was[key] !== is[key]),
     )
 
-/**
- * The moves that each worker has to hear of besides their own news, by participation id: those of a day on which they have a shift
- * or a task without a meeting, and those of the parts of their task's meeting. `parentIds`: by the id of each part.
- */
-export function listStaffNews(
-  moved: readonly MovedMeeting[],
-  work: readonly StaffWork[],
-  parentIds: ReadonlyMap<string, string | null>,
-  zone: Zone,
-): Map<string, MovedMeeting[]> {
-  const news = new Map<string, MovedMeeting[]>()
-  const dated = work.map((item) => ({ ...item, days: item.instants.map((instant) => dayOf(instant, zone)) }))
-  for (const move of moved) {
-    const { was, is } = move
-    const days = [was.startsAt, is.startsAt].filter((at) => at !== null).map((at) => dayOf(new Date(at), zone))
-    const informed = new Set([
-      ...[was, is].flatMap(({ attend, chair, speak, serve }) => [...attend, ...chair, ...speak, ...serve]),
-      ...work.filter(({ meetingId }) => meetingId === is.id).flatMap(({ ids }) => ids),
-    ])
-    const concerned = dated.filter((item) =>
-      item.isShift || item.meetingId === null
-        ? item.days.some((day) => days.includes(day))
-        : item.meetingId === parentIds.get(is.id),
+const daysOf = ({ was, is }: MovedMeeting, zone: Zone): (string | null)[] =>
+  [was, is].map(({ startsAt }) => startsAt && dayOf(new Date(startsAt), zone))
+
+/** A shift tells its people of every move of its meeting, a task of all but a new end, and a finished task of a new room or day. */
+function tellsOf({ kind, meetingId, followsMeeting }: StaffWork, move: MovedMeeting, zone: Zone): boolean {
+  const { was, is } = move
+  if (meetingId !== is.id || !followsMeeting) return false
+  if (kind === "shift" || was.roomId !== is.roomId) return true
+  if (kind === "task") return was.startsAt !== is.startsAt || was.cancelled !== is.cancelled
+  return new Set(daysOf(move, zone)).size > 1
+}
+
+/** Those with a shift or a task without a meeting on the move's days, and those with a task of its parent meeting. */
+function listWorkersBeside(move: MovedMeeting, { work, parentIds, zone }: Workforce): string[] {
+  const days = daysOf(move, zone)
+  return work
+    .filter(({ kind, meetingId, instants }) =>
+      kind === "shift" || meetingId === null
+        ? instants.some((instant) => days.includes(dayOf(instant, zone)))
+        : meetingId === parentIds.get(move.is.id),
     )
-    for (const id of new Set(concerned.flatMap(({ ids }) => ids)))
-      if (!informed.has(id)) news.set(id, [...(news.get(id) ?? []), move])
-  }
-  return news
+    .flatMap(({ ids }) => ids)
+}
+
+/** The participation ids of the staff who hear of a move in no other way, unless they are on leave at its old and its new time. */
+export function listStaffToTell(move: MovedMeeting, workforce: Workforce): string[] {
+  const { staffIds, work, presence, zone } = workforce
+  const versions = [move.was, move.is]
+  const informed = new Set([
+    ...versions.flatMap(({ attend, chair, speak, serve }) => [...attend, ...chair, ...speak, ...serve]),
+    ...work.filter((item) => tellsOf(item, move, zone)).flatMap(({ ids }) => ids),
+  ])
+  const isAway = (id: string): boolean =>
+    versions.every(
+      ({ id: meetingId, startsAt }) =>
+        !startsAt || absentOf([id], presence, { meetingId, startsAt: new Date(startsAt) }).length > 0,
+    )
+  return [...new Set(staffIds ?? listWorkersBeside(move, workforce))].filter((id) => !informed.has(id) && !isAway(id))
 }
 
 /** The round of the messages that a version sends to staff. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { recordReturn } from "@/lib/core/leave/store/periods"
+import { timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
@@ -16,35 +17,77 @@ import { lateDesk, later } from "./desk"
 
 freshDatabase({ forEachTest: true })
 
-test("a published move goes to those with work on its day in one text, and its sheet names the outdated schedule", async () => {
+/** Staff with a task each, except 孙莉, and a way to move the debate and publish that. */
+async function staffedDesk(eventType: "congress" | "ordinary") {
   const { session, asked, confirm } = await lateDesk()
   const { eventId, organiser, checker, debate, opening } = session
+  await db().event.update({ where: { id: eventId }, data: { settings: { eventType } } })
   const work = [
-    ["叶青", "2027-01-13", null],
-    ["江涛", "2027-01-13", null],
-    ["白露", "2027-01-14", null],
-    ["潘婷", "2027-01-13", opening],
+    ["叶青", "2027-01-13", null, "OPEN"],
+    ["江涛", "2027-01-13", null, "DONE"],
+    ["白露", "2027-01-14", null, "OPEN"],
+    ["潘婷", "2027-01-13", opening, "OPEN"],
+    ["何平", "2027-01-13", debate, "OPEN"],
+    ["罗敏", "2027-01-13", debate, "DONE"],
+    ["林枫", "2027-01-13", null, "OPEN"],
+    ["高远", "2027-01-13", null, "OPEN"],
   ] as const
-  for (const [name, day, meetingId] of work) {
-    const ownerId = await addPerson(eventId, name, null, false, "STAFF")
-    await db().task.create({
-      data: { eventId, kind: "OTHER", title: "检查茶水", ownerId, meetingId, dueAt: at(day, "08:00") },
-    })
+  const ids: Record<string, string> = {}
+  for (const [name, day, meetingId, status] of work) {
+    ids[name] = await addPerson(eventId, name, null, false, "STAFF")
+    const task = { eventId, kind: "OTHER", title: "检查茶水", meetingId, status, dueAt: at(day, "08:00") }
+    await db().task.create({ data: { ...task, ownerId: ids[name] } })
   }
+  await addPerson(eventId, "孙莉", null, false, "STAFF")
+  await db().participation.update({ where: { id: ids.林枫 }, data: { tasksOnly: true } })
+  const entered = { saidAt: later(1), saidById: organiser.id, saidByName: organiser.name }
+  await db().presence.create({ data: { participationId: ids.高远, answer: "LEAVE", decision: "APPROVED", ...entered } })
+  const propose = async (from: string) =>
+    accepted(await confirm(asked({ what: "time", meetingId: debate, day: "2027-01-13", from })))
+  const publish = async ({ versionId }: { versionId: string }) =>
+    accepted(await confirmUrgent(checker, versionId, later(6)))
+  const ofStaff = async () =>
+    (await untoldFor(organiser, later(7), eventId)).matters.filter(({ round }) => round.startsWith("staff:"))
+  return { session, propose, publish, ofStaff }
+}
+
+test.each([
+  ["congress", ["叶青", "江涛", "白露", "潘婷", "罗敏", "孙莉", "周海燕"]],
+  ["ordinary", ["叶青", "江涛"]],
+] as const)(
+  "a published move goes in one text to the staff who hear of it in no other way: %s",
+  async (type, names) => {
+    const { propose, publish, ofStaff } = await staffedDesk(type)
+    const change = await propose("15:00")
+    expect(await ofStaff()).toEqual([])
+    await publish(change)
+    const [matter] = await ofStaff()
+    expect(matter.open.map(({ name }) => name).sort()).toEqual(names.toSorted())
+    expect((await groupTextOf(matter, db()))?.text).toMatch(/代表团审议改为1月13日.*15:00.*第四会议室/)
+  },
+)
+
+test("staff who have not been told of a move hear only the last one, and nothing once it is reversed", async () => {
+  const { session, propose, publish, ofStaff } = await staffedDesk("congress")
+  const { startsAt } = await db().meeting.findUniqueOrThrow({ where: { id: session.debate } })
+  for (const from of ["15:00", "16:00"]) await publish(await propose(from))
+  const [matter, ...others] = await ofStaff()
+  expect(others).toEqual([])
+  expect(matter.open[0].words.lines).toEqual([{ text: expect.stringMatching(/改为1月13日\D*16:00/) }])
+  await publish(await propose(timeOf(startsAt, "Asia/Shanghai")))
+  expect(await ofStaff()).toEqual([])
+})
+
+test("the sheet of a move names the outdated schedule", async () => {
+  const { session, asked, confirm } = await lateDesk()
+  const { eventId, organiser, checker, debate } = session
   await db().printRecord.create({
     data: { eventId, kind: "schedule", versionNumber: 1, userId: organiser.id, userName: organiser.name },
   })
-  const ofStaff = async () =>
-    (await untoldFor(organiser, later(7), eventId)).matters.filter(({ round }) => round.startsWith("staff:"))
   const { changeId, versionId } = accepted(
     await confirm(asked({ what: "time", meetingId: debate, day: "2027-01-13", from: "15:00" })),
   )
-  expect(await ofStaff()).toEqual([])
   accepted(await confirmUrgent(checker, versionId, later(6)))
-  const [matter] = await ofStaff()
-  expect(matter.open.map(({ name }) => name).sort()).toEqual(["叶青", "江涛"])
-  expect((await groupTextOf(matter, db()))?.text).toMatch(/代表团审议改为1月13日.*15:00.*第四会议室/)
-
   const { bytes } = accepted(await printChange(organiser, { eventId, changeId }, { now: later(8), locale: "zh-CN" }))
   expect((await textInFile(Buffer.from(bytes))).replace(/\s/g, "")).toContain("另须重印日程表")
 })

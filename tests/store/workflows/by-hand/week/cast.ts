@@ -91,6 +91,8 @@ export type Truth = {
   readonly common: Facts
   /** Who is on leave from the session. */
   readonly onLeave: readonly string[]
+  /** Who holds the post that follows the first debate, also while that is cancelled. */
+  readonly followers: readonly string[]
   /** Whose leave, or its withdrawal, is not in the published plan yet. */
   readonly unpublished: readonly string[]
   /** The meetings and rides that people get back once the withdrawal of their leave is published. */

@@ -16,7 +16,17 @@ import {
   type Values,
   WITH_MAIL,
 } from "./cast"
-import { asksToConfirm, chairedIn, isCalledBack, isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
+import {
+  asksToConfirm,
+  chairedIn,
+  isCalledBack,
+  isFirstNotice,
+  isForStaff,
+  needsNoNews,
+  readText,
+  type Statement,
+} from "./reader"
+import { StaffNews } from "./staff"
 
 /**
  * `untrue`: a waiting or mailed sentence is not true now. `untold`: nothing waits for somebody who believes something false, or who
@@ -169,6 +179,7 @@ export class Oracle {
   readonly faults: Fault[] = []
   /** The kinds of which a sentence was understood. */
   readonly kindsRead = new Set<Kind>()
+  private readonly staff = new StaffNews(this.faults)
   private readonly people = new Map(PEOPLE.map((name) => [name, new Person(name)]))
 
   /** The last texts that were given to the first person who has a fault. */
@@ -180,6 +191,7 @@ export class Oracle {
 
   /** `truth`: as it was when the text was worded. */
   hear(message: Message, truth: Truth): void {
+    if (isForStaff(message.text)) return void this.staff.hear(message, true)
     for (const person of message.readers.map((name) => this.people.get(name))) {
       const keys = person.read(message, truth).map(({ key }) => key)
       // A ride or meal that only one copied text has named is corrected in private, also after the group's text.
@@ -195,6 +207,10 @@ export class Oracle {
 
   /** A private text was copied, and nobody knows whether it was sent. */
   mayHear(message: Message, truth: Truth): void {
+    if (isForStaff(message.text)) {
+      this.staff.checkMessage(message, truth)
+      return void this.staff.hear(message, false)
+    }
     this.checkSentences(message, truth)
     const person = this.people.get(message.readers[0])
     const { hasFirstNotice } = person
@@ -209,8 +225,11 @@ export class Oracle {
 
   receiveMail(mails: readonly Message[], truth: Truth): void {
     for (const mail of mails) {
-      this.checkSentences(mail, truth)
-      this.checkNeed(mail, truth)
+      if (isForStaff(mail.text)) this.staff.checkMessage(mail, truth)
+      else {
+        this.checkSentences(mail, truth)
+        this.checkNeed(mail, truth)
+      }
       this.hear(mail, truth)
     }
   }
@@ -224,7 +243,9 @@ export class Oracle {
   }
 
   /** Mail is read only when it is sent, so something may wait for those with mail unless the outbox is empty. */
-  check(truth: Truth, waiting: readonly Message[], isOutboxEmpty: boolean): void {
+  check(truth: Truth, all: readonly Message[], isOutboxEmpty: boolean): void {
+    this.staff.check(truth, all, isOutboxEmpty)
+    const waiting = all.filter(({ text }) => !isForStaff(text))
     for (const name of [...truth.onLeave, ...truth.unpublished]) {
       const { beliefs, repeatable } = this.people.get(name)
       const seats = PLENARIES.map((title) => `seat at ${title}`)

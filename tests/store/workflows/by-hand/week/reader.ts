@@ -17,6 +17,7 @@ type Token = { readonly value: string; readonly index: number; readonly isOld: b
 
 export const isFirstNotice = (text: string): boolean =>
   /会期：|会议安排已发布|会议通知：县人大二次会议|二次会议定于/.test(text)
+export const isForStaff = (text: string): boolean => text.includes("请工作人员留意")
 export const isCalledBack = (text: string): boolean => text.includes("请按日程出席")
 /** Reminders and decisions on leave are due although no fact has changed. */
 export const needsNoNews = (text: string): boolean => /即将到期|尚未接收|已逾期|请假|销假/.test(text)
@@ -122,3 +123,7 @@ export function readText(text: string): Statement[] {
   }
   return statements
 }
+
+/** What a message to staff says of meetings. */
+export const readStaffNews = (text: string): Statement[] =>
+  readText(text).filter(({ key }) => cast.kindOf(key) === "meeting")

@@ -90,9 +90,11 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
   }
   for (const { id, holderId, startsAt, endsAt } of await db().dutyShift.findMany({ where: { role: "staff" } }))
     factsOf(holderId)[SHIFTS.find((key) => ids[key] === id)] = factAt(startsAt, endsAt)
+  const followers: string[] = []
   for (const { participationId, confirmedAt, shift } of await db().shiftHolder.findMany({ include: { shift: true } })) {
     const { post, startsAt, endsAt, place } = shift
     const fact = post === POSTS[2] ? followingPost(common[DEBATES[0]]) : factAt(startsAt, endsAt, place)
+    if (post === POSTS[2]) followers.push(names.get(participationId))
     if (fact) factsOf(participationId)[post] = { ...fact, isConfirmed: confirmedAt !== null }
   }
   const { ownerId, dueAt } = await db().task.findFirstOrThrow({ where: { title: TASK } })
@@ -103,5 +105,5 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
   })
   for (const { at: start, trip, request } of pickUps)
     for (const { person } of request.riders) people[person.name].car = factAt(start, trip.endsAt, trip.vehicle.plate)
-  return { now, people, common, onLeave, regained, unpublished: [...unpublished] }
+  return { now, people, common, onLeave, followers, regained, unpublished: [...unpublished] }
 }

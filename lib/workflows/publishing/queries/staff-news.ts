@@ -1,0 +1,132 @@
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { factId, STAFF_PART } from "@/lib/core/notices/schema/heard"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
+import { periodLabel } from "@/lib/kernel/zoned"
+import { wordsFor } from "@/lib/platform/messages"
+import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
+import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { holderIdsOf, loadShifts } from "@/lib/session/shifts/queries/rota"
+import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
+import {
+  findMovedMeetings,
+  listStaffToTell,
+  type MovedMeeting,
+  type StaffWork,
+  type Workforce,
+} from "../rules/staff-news"
+import type { NewsLine } from "../schema/news"
+import type { PlanBeliefs } from "./plan-news"
+
+/** A move, the staff who have to hear of it, and its sentence. */
+export type StaffMove = MovedMeeting & { readonly ids: ReadonlySet<string>; readonly word: (locale: Locale) => string }
+
+async function loadWork({ tx, event, plan, now }: PublishedReading): Promise<StaffWork[]> {
+  const tasks = [...(await loadTaskStates(tx, event.id)).values()].filter(
+    ({ ownerId, isOver, status }) => ownerId && (!isOver || status === "DONE"),
+  )
+  // Those who are listed only for their tasks see nothing of the schedule.
+  const outsiders = await tx.participation.findMany({
+    where: { eventId: event.id, tasksOnly: true },
+    select: { id: true },
+  })
+  const isInsider = (id: string | null): id is string => id !== null && outsiders.every((other) => other.id !== id)
+  const rota = await loadShifts(event.id, tx)
+  const shifts = rota.shifts.filter(({ to }) => rota.isSent && to > toMinutes(now))
+  return [
+    ...tasks.map(
+      ({ ownerId, helperIds, meetingId, startsAt, dueAt, isOver, followsMeeting }): StaffWork => ({
+        kind: isOver ? "finishedTask" : "task",
+        ids: [ownerId, ...helperIds].filter(isInsider),
+        // Every task of a small meeting follows it.
+        meetingId: meetingId ?? ((isSmallMeeting(event) && plan.meetings[0]?.id) || null),
+        instants: [startsAt, dueAt].filter((at) => at !== null).map((at) => new Date(at)),
+        followsMeeting: !isOver || followsMeeting,
+      }),
+    ),
+    ...shifts.map(
+      (shift): StaffWork => ({
+        kind: "shift",
+        ids: holderIdsOf([shift]),
+        meetingId: shift.meeting?.id ?? null,
+        instants: shift.cancelled ? [] : [shift.from, shift.to - 1].map((minute) => fromMinutes(minute)),
+        followsMeeting: true,
+      }),
+    ),
+  ]
+}
+
+async function loadWorkforce(reading: PublishedReading): Promise<Workforce> {
+  const { tx, event } = reading
+  const where = { eventId: event.id, category: "STAFF" as const, person: { isPlaceholder: false }, ...ON_LIST }
+  const staff = isOfCongress(event) ? await tx.participation.findMany({ where, select: { id: true } }) : null
+  const meetings = await tx.meeting.findMany({ where: { eventId: event.id }, select: { id: true, parentId: true } })
+  return {
+    staffIds: staff?.map(({ id }) => id) ?? null,
+    work: await loadWork(reading),
+    parentIds: new Map(meetings.map(({ id, parentId }) => [id, parentId])),
+    presence: await presenceOf(event.id, tx),
+    zone: event.zone,
+  }
+}
+
+/** For each of the `earlier` plans, how the published one differs from it for staff. Callers check permissions. */
+export async function loadStaffMoves(
+  reading: PublishedReading,
+  earlier: readonly PlanSnapshot[],
+): Promise<StaffMove[][]> {
+  const { event, plan, now } = reading
+  const moved = earlier.map((before) => findMovedMeetings(before, plan, now))
+  if (moved.flat().length === 0) return earlier.map(() => [])
+  const workforce = await loadWorkforce(reading)
+  const rooms = [plan, ...earlier].flatMap((version) => version.rooms)
+  const wordMove = ({ was, is }: MovedMeeting, locale: Locale): string => {
+    const { title, startsAt, endsAt, roomId } = is.cancelled || !is.startsAt ? was : is
+    const room = rooms.find(({ id }) => id === roomId)
+    const time = startsAt && endsAt ? periodLabel(new Date(startsAt), new Date(endsAt), event.zone, locale) : ""
+    const place = [time, room && roomTitle(room)].filter(Boolean).join(" ")
+    const kind = is.cancelled ? "cancelled" : is.startsAt ? "moved" : "postponed"
+    return wordsFor(locale, "tasks")(`staffNews.${kind}`, { title, place })
+  }
+  return moved.map((moves) =>
+    moves.map((move) => ({
+      ...move,
+      ids: new Set(listStaffToTell(move, workforce)),
+      word: (locale) => wordMove(move, locale),
+    })),
+  )
+}
+
+/** A line for each meeting that differs from a version that the person may believe, by participation id. Callers check permissions. */
+export async function loadStaffLines(
+  reading: PublishedReading,
+  beliefs: PlanBeliefs,
+): Promise<Map<string, ((locale: Locale) => NewsLine)[]>> {
+  const plans = new Map<number | null, PlanSnapshot>()
+  for (const number of new Set([...beliefs.values()].flatMap((own) => [...own.values()].flat()))) {
+    const plan = number && (await publishedPlan(reading.tx, reading.event.id, number))
+    if (plan) plans.set(number, plan)
+  }
+  const moves = await loadStaffMoves(reading, [...plans.values()])
+  const movesSince = new Map([...plans.keys()].map((number, at) => [number, moves[at] ?? []]))
+  return new Map(
+    Array.from(beliefs, ([id, own]) => [
+      id,
+      [...own].flatMap(([key, versions]) => {
+        const move = versions
+          .flatMap((number) => movesSince.get(number) ?? [])
+          .find(({ is, ids }) => is.id === key && ids.has(id))
+        if (!move) return []
+        return (locale: Locale): NewsLine => {
+          const text = move.word(locale)
+          return { factId: factId({ part: STAFF_PART, key }), text, forGroup: text }
+        }
+      }),
+    ]),
+  )
+}
