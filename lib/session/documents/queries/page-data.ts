@@ -5,11 +5,13 @@ import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
 import { onSiteOf } from "@/lib/core/meetings/rules/remote"
+import { pastMeetings } from "@/lib/core/people/queries/listing"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
@@ -82,10 +84,13 @@ export async function printPageData(
       return printPageData(actor, eventId, "draft", meetingId, locale)
   }
   const meetings = meetingsOf(found.value.plan, followsCongressRules)
+  const ended = await pastMeetings(db(), eventId, clock.now())
+  const toCome = meetings.filter((meeting) => ended.every(({ id }) => id !== meeting.id))
+  const candidates = toCome.length > 0 ? toCome : meetings
   const chosen =
     meetings.find((meeting) => meeting.id === meetingId) ??
-    meetings.find((meeting) => meeting.seated > 0) ??
-    meetings[0]
+    candidates.find((meeting) => meeting.seated > 0) ??
+    candidates[0]
   const records = await printedRecords(eventId)
   const shown = chosen && typeof wanted === "object" ? await planToPrint(actor, eventId, wanted, chosen.id) : found
   const of = shown.ok ? shown.value : found.value

@@ -8,9 +8,16 @@ import { countedStale, type StaleMeeting, staleAmong } from "../rules/printed/ou
 import type { StalePrints } from "../schema/printed"
 import { printedRecords } from "./prints"
 
-/** How many cards and sheets of each meeting are outdated. See staleMeetings. */
+/** The `staleMeetings` that have not ended, and so are worth printing again. Callers check permissions. */
+export async function loadMeetingsToReprint(event: EventHead, tx: Tx = db()): Promise<StaleMeeting[]> {
+  const stale = await staleMeetings(event, tx)
+  const ended = stale.length > 0 ? await pastMeetings(tx, event.id, clock.now()) : []
+  return stale.filter(({ meetingId }) => ended.every(({ id }) => id !== meetingId))
+}
+
+/** How many cards and sheets of each meeting have to be printed again. */
 export const stalePrints = async (event: EventHead, tx: Tx = db()): Promise<StalePrints[]> =>
-  (await staleMeetings(event, tx)).map(countedStale)
+  (await loadMeetingsToReprint(event, tx)).map(countedStale)
 
 /** Meetings with outdated prints. Runs one small query when nothing was printed. Callers check permissions. */
 export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: Tx = db()): Promise<StaleMeeting[]> {

@@ -5,7 +5,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
-import { staleMeetings } from "../queries/stale-prints"
+import { loadMeetingsToReprint } from "../queries/stale-prints"
 import { staleWhole } from "../queries/stale-whole"
 import type { StaleMeeting } from "../rules/printed/outdated"
 import { cardChoices } from "../rules/printed/stale-cards"
@@ -51,7 +51,7 @@ export async function reprintStale(
   const asks = [
     ...whole.programme.map((kind) => documentInput.parse({ kind })),
     ...(whole.slips.size > 0 ? [documentInput.parse({ kind: "slips", only: "changed" })] : []),
-    ...(await staleMeetings(access.event)).flatMap(asksOf),
+    ...(await loadMeetingsToReprint(access.event)).flatMap(asksOf),
   ]
   for (const input of asks) {
     const printed = await printDocument(actor, eventId, input, when)

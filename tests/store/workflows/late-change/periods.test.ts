@@ -24,6 +24,7 @@ import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { appointmentInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
+import { printPageData } from "@/lib/session/documents/queries/page-data"
 import { stalePrints } from "@/lib/session/documents/queries/stale-prints"
 import { signInDocument } from "@/lib/session/documents/rules/sign-in"
 import { documentInput } from "@/lib/session/documents/schema"
@@ -189,6 +190,26 @@ test("a new post outdates a card only until its meeting is over", async () => {
   }
   expect(await outdatedAt(NOW)).toEqual([1, 1])
   expect(await outdatedAt(NOON)).toEqual([0, 0])
+})
+
+test("the Print page opens on a meeting to come, and asks for no cards of one that has ended", async () => {
+  const { session, idOf } = await lateDesk()
+  const { eventId, organiser, opening, debate, planId } = session
+  const ask = documentInput.parse({ kind: "name-cards", meeting: opening })
+  accepted(await printDocument(organiser, eventId, ask, { now: NOW, locale: "zh-CN" }))
+  await db().seatAssignment.updateMany({
+    where: { planId, participationId: idOf("李龚") },
+    data: { seatId: "stage/0/1" },
+  })
+  accepted(await updateParticipant(organiser, { eventId, id: idOf("李龚"), patch: { post: "局长" } }))
+  await published(session)
+  const pageAt = async (now: Date) => {
+    vi.spyOn(clock, "now").mockReturnValue(now)
+    const { sheet, stale } = await printPageData(organiser, eventId, "latest")
+    return [sheet.meeting.id, stale.length]
+  }
+  expect(await pageAt(NOW)).toEqual([opening, 1])
+  expect(await pageAt(NOON)).toEqual([debate, 0])
 })
 
 test.each([
