@@ -46,6 +46,13 @@ const REGISTERED = {
 const isTicket = ({ use, heading }: AnswerColumn, event: EventAsks): boolean =>
   use === "days" && !event.ownHeadings.days.includes(heading)
 
+/** A file with times of sending, days or dishes is taken for the answers to a form. */
+const isForm = (columns: readonly AnswerColumn[]): boolean =>
+  columns.some(
+    ({ heading, use, texts }) =>
+      SENT_AT.test(heading) || (texts.length > 0 && (use === "days" || use === "day" || use === "MEAL")),
+  )
+
 /** A place that waits for its name has a reply and a meal too, but brings nobody. */
 const readPlaceholders = (entries: readonly Entry[], reader: ValueReader): [Entry, RowAnswers][] =>
   entries
@@ -78,11 +85,7 @@ export class AnswerImport {
     this.#partyHeading = partyColumn?.heading ?? groupHeading
     const reader = new ValueReader(this.#columns, event)
     const uses = this.#columns.map(({ use }) => use)
-    const isForm = this.#columns.some(
-      ({ heading, use, texts }) =>
-        SENT_AT.test(heading) || (texts.length > 0 && (use === "days" || use === "day" || use === "MEAL")),
-    )
-    const comes = isForm && !uses.includes("reply") && ask(REGISTERED) === "yes"
+    const comes = isForm(this.#columns) && !uses.includes("reply") && ask(REGISTERED) === "yes"
     this.#rows = new Map(
       named.map((entry) => {
         const party = splitParty(entry)

@@ -10,6 +10,7 @@ import { GUEST_LIST_LIMITS, NO, REPLIES, type Reply, YES } from "../../schema"
 import { spellingKey } from "../partners"
 import { ACCEPTS, type AnswerColumn, type EventAsks } from "./columns"
 import { daysAskedIn, daysOfTicket } from "./days"
+import { readMeals } from "./meals"
 
 /** What one row says. What its file has no column for is undefined. `answers`: labels or texts, by heading. */
 export type RowAnswers = {
@@ -87,6 +88,15 @@ function labelsOf(column: AnswerColumn, columns: readonly AnswerColumn[]): strin
     ...new Map([...known, ...found].toReversed().map((label) => [lettersOf(label) || label, label])).values(),
   ].reverse()
 }
+
+/** The row's text in each of these columns that its sheet has. */
+const cellsOf = ({ row: { kept, source } }: Entry, columns: readonly AnswerColumn[]): [AnswerColumn, string][] =>
+  columns.flatMap((column): [AnswerColumn, string][] => {
+    const text = kept.find(({ heading }) => heading === column.heading)?.text
+    return text !== undefined || source.columns.some(({ heading }) => heading === column.heading)
+      ? [[column, text ?? ""]]
+      : []
+  })
 
 const OWN = "*own"
 
@@ -168,38 +178,17 @@ export class ValueReader {
     return all.filter((day) => !coming.includes(day) && daysWith((answer) => answer === NO || hasYes).includes(day))
   }
 
-  /** A cell with as many known dishes as its row has people gives one to each. Any other is one dish, for all in the row's name. */
-  #dishes(entry: Entry, column: AnswerColumn, text: string, guests: number, inName: number): string[][] {
-    const known = new Set(this.#labels.get(column.heading)?.map(lettersOf))
-    const parts = text.split(/[/／,，;；、+&]| and /).map((part) => part.trim())
-    const isOneEach =
-      guests > 0 &&
-      parts.length === guests + 1 &&
-      parts.every((part) => part !== "" && known.has(lettersOf(part))) &&
-      !column.question?.options.some(({ label }) => label === text)
-    if (isOneEach) return parts.map((part) => this.#choice(entry, column, part))
-    return Array(inName + 1).fill(text === "" ? [] : this.#choice(entry, column, text))
-  }
-
   /** `inName`: how many guests the row's name includes. */
   read(entry: Entry, inName = 0): RowAnswers {
-    const { kept, source } = entry.row
-    const cells = this.columns.flatMap((column): [AnswerColumn, string][] => {
-      const text = kept.find(({ heading }) => heading === column.heading)?.text
-      return text !== undefined || source.columns.some(({ heading }) => heading === column.heading)
-        ? [[column, text ?? ""]]
-        : []
-    })
+    const cells = cellsOf(entry, this.columns)
     const read: RowAnswers = { answers: {}, absentDays: this.#absentDays(entry, cells) }
     const guestCells = cells.filter(([{ use }]) => use === "guests")
     if (guestCells.length > 0) read.guests = guestCells.flatMap(([, text]) => readGuests(text))
-    const serveGuest = (at: number, heading: string, dishes: string[]): void => {
-      read.guestMeals ??= []
-      if (!read.guestMeals[at]?.[heading]?.length) read.guestMeals[at] = { ...read.guestMeals[at], [heading]: dishes }
-    }
-    // A column of the guest's dish goes before what the host's says.
-    for (const [column, text] of cells)
-      if (column.mealHeading) serveGuest(0, column.mealHeading, text === "" ? [] : this.#choice(entry, column, text))
+    const choose = (column: AnswerColumn, text: string): string[] => this.#choice(entry, column, text)
+    const guests = inName || (read.guests?.length ?? 0)
+    const [meals, ...guestMeals] = readMeals(cells, { guests, inName, choose, labels: this.#labels })
+    Object.assign(read.answers, meals)
+    if (guestMeals.length > 0) read.guestMeals = guestMeals
     for (const [column, text] of cells) {
       const { heading, use } = column
       if (use === "party") read.party = text
@@ -208,13 +197,9 @@ export class ValueReader {
       if (use === "host" && read.host !== text) read.party ||= text
       if (use === "TEXT") read.answers[heading] = text === "" ? [] : [text.slice(0, GUEST_LIST_LIMITS.text)]
       if (use === "CHOICE")
-        read.answers[heading] =
-          text === "" ? [] : [...new Set(choicesIn(text, column).flatMap((part) => this.#choice(entry, column, part)))]
-      if (use === "MEAL") {
-        const [own = [], ...others] = this.#dishes(entry, column, text, inName || (read.guests?.length ?? 0), inName)
-        read.answers[heading] = own
-        for (const [at, dishes] of others.entries()) serveGuest(at, heading, dishes)
-      }
+        read.answers[heading] = text
+          ? [...new Set(choicesIn(text, column).flatMap((part) => choose(column, part)))]
+          : []
       if (use === "YES_NO") {
         const answer = text === "" ? "none" : this.#ask(entry, heading, text, () => yesMeaning(text))
         read.answers[heading] = answer === "none" || !answer ? [] : [answer === NO ? NO : YES]
