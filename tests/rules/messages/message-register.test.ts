@@ -147,7 +147,6 @@ describe("English, in plain words", () => {
     ["list of people", /(?<!duty )\broster/i],
     ["deputy", /\bdelegates?\b/i],
     ["organisation", /\bunits? (and|or) post/i],
-    ["place card", /\bname cards?\b/i],
     ["weekly schedule", /\bweek(ly)? list\b/i],
     ["Review and notify", /\b(preview|review) and publish$/im],
     ["without a seat", /\bunseat/i],
@@ -157,9 +156,9 @@ describe("English, in plain words", () => {
     expect(faults(english, not)).toEqual([])
   })
 
-  it("says attendee, except in the headings of exports, which programs read", () => {
-    const onScreen = english.filter(({ key }) => !(key in FIRST_HEADINGS.en))
-    expect(faults(onScreen, /\bparticipants?\b/i)).toEqual([])
+  it("says attendee and place card, except in the headings and sheet names of exports, which programs read", () => {
+    const onScreen = english.filter(({ key }) => !(key in FIRST_HEADINGS.en) && !key.startsWith("documents.sheet."))
+    expect(faults(onScreen, /\b(?:participant|name card)s?\b/i)).toEqual([])
   })
 })
 
