@@ -106,7 +106,7 @@ export type LetterFacts = LetterContent & {
 
 const inEvent = z.object({ eventId: idInput })
 export const letterInput = inEvent.extend({ letterId: idInput, revision: z.int32() })
-/** `since`: the published version with which a change is compared; by default the one before the newest. */
+/** `since`: the published version with which a change is compared. */
 export const draftLetterInput = inEvent.extend({
   kind: z.enum(LETTER_KINDS),
   meetingId: someId,

@@ -4,6 +4,7 @@ import type { AuditRecord } from "@/lib/core/audit/store"
 import { handOutRecord, writeAudit } from "@/lib/core/audit/store"
 import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { mayCheckVersion } from "@/lib/core/events/policy"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { inEventAs, lockForDay } from "@/lib/core/events/store/lock"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/core/notices/policy"
@@ -24,13 +25,12 @@ import { dayOf, instantOfField } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
 import { acceptUpload, type Upload } from "@/lib/platform/upload"
-import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { unitAgentsOf } from "@/lib/session/unit-receipts/queries/units"
 import { unitsOfPerson } from "@/lib/session/unit-receipts/rules/replies"
 import { letterPageData, paperOfLetter, usualLetterhead } from "../queries"
+import { loadChangesToTell } from "../queries/changes"
 import {
   callsMeeting,
-  changesBetween,
   draftedLetter,
   letterRecipients,
   listsPeople,
@@ -93,12 +93,10 @@ export const draftLetter = (actor: Actor, { eventId, kind, meetingId, since }: z
     const pageData = await letterPageData(event, tx)
     if (meetingId && pageData.ground.plan.meetings.every(({ id }) => id !== meetingId))
       return refuse({ code: "no_such_meeting" })
-    const latest = tellsOfChange(kind) && (await latestPublished(tx, eventId))
-    const before = latest && (await publishedPlan(tx, eventId, since ?? latest.number - 1))
-    const changed = latest && before ? changesBetween(before, latest.snapshot, meetingId, event.zone) : undefined
+    const changed = tellsOfChange(kind) ? await loadChangesToTell(tx, event, meetingId, since) : undefined
     if (kind === "change" && !changed?.changes) return refuse({ code: "no_change_published" })
     // Putting off or calling off a whole event concerns everybody, whatever the last version changed.
-    const differences = kind === "change" || meetingId ? changed : undefined
+    const differences = kind === "change" || meetingId || isSmallMeeting(event) ? changed : undefined
     const body = await tx.body.findFirst({ where: { events: { some: { id: eventId } } }, select: { name: true } })
     const invited = await tx.eventBody.findMany({
       where: { eventId, category: null, body: { kind: { not: "list" } } },

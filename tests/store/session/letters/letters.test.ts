@@ -96,6 +96,8 @@ it("a change says old, new and why, to those it touches", async () => {
   await published(session)
   await moveDebate()
   await published(session)
+  await raiseDraft(db(), session.eventId)
+  await published(session)
   const id = await draft("change")
   accepted(await edit(id, { reason: "上午的会议延长。" }))
   accepted(await sign(id))
