@@ -52,6 +52,9 @@ export function lookupIn(known: OfficeKnowledge): Lookup {
   function match(text: string): UnitMatch | null {
     if (byName.has(text)) return { units: [text], isSure: true }
     const spelled = [...new Set(byKey.get(unitKey(text))?.map(({ name }) => name))]
+    // 龙泉 may be 龙泉镇, unless somebody is called so.
+    const town = names.find((name) => name !== text && name.replace(/(?<=..)(?:镇|乡|街道)$/u, "") === text)
+    if (town && spelled.length === 0 && !people.has(nameKey(text))) return { units: [town], isSure: false }
     const mayBeShort = /^\p{sc=Han}{3,}$/u.test(text) && signs.has(text.charAt(text.length - 1))
     const { sure, possible } =
       spelled.length > 0 || !mayBeShort ? { sure: spelled, possible: [] } : matchUnit(text, names)
