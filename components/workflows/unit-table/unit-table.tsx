@@ -61,7 +61,7 @@ export function UnitTable({ table, first, origin, actions }: Props): ReactElemen
     .filter(({ value, count }) => count > 0 || value === filter)
     .map(({ value, count }) => ({ value, label: t(`filters.${value}`, { count }) }))
   const awaitedIds = rows
-    .filter(({ name, state }) => name !== "" && state !== "present" && state !== "leave")
+    .filter(({ name, state, request }) => name !== "" && state !== "present" && state !== "leave" && !request)
     .map(({ attendeeId }) => attendeeId)
   const saveAndClose = async (changes: PlaceChange[]): Promise<void> => {
     if (changes.length === 0 || (await work.save(changes))) setDialog(null)

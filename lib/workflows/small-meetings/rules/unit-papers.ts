@@ -104,15 +104,17 @@ const signInSheet: MakeBlocks = (places, words) => {
   ]
 }
 
-/** Until heads are counted nobody is absent, so the report gives the replies and the places that still lack a name. */
+/** Until heads are counted nobody is absent. The report lists the places that lack a name, and once check-in has begun those not yet there. */
 const absenceReport: MakeBlocks = (places, words) => {
   const { t } = words
   const counts = countPlaces(places)
   const isCounted = counts.present > 0 && counts.present + counts.absent + counts.leave === counts.expected
-  const isMissing = (place: PlaceRow): boolean => (isCounted ? place.state === "absent" : owesName(place))
+  const missing = isCounted ? "absent" : counts.present > 0 ? "notYet" : "unnamed"
+  const isMissing = (place: PlaceRow): boolean =>
+    missing === "unnamed" ? owesName(place) : place.state !== "present" && place.state !== "leave"
   const parts = [
     ["leave", places.filter(({ state }) => state === "leave")],
-    [isCounted ? "absent" : "unnamed", places.filter(isMissing)],
+    [missing, places.filter(isMissing)],
     ["substitute", places.filter(hasSubstitute)],
   ] as const
   const rows = parts.flatMap(([part, own]) =>
@@ -125,7 +127,7 @@ const absenceReport: MakeBlocks = (places, words) => {
         [
           substituteText(place, words),
           requestText(place, words),
-          part === "absent" ? unnamedText(place, words) : place.reason,
+          part === "absent" || part === "notYet" ? unnamedText(place, words) : place.reason,
         ],
         words.locale,
       ),

@@ -49,3 +49,15 @@ it.each(unitPaperInput.shape.paper.options)(
     expect(JSON.stringify(unitPaper(kind, { title: "Forum", subtitle: "" }, [excused], words))).toContain("Ida Moss")
   },
 )
+
+it("lists who is not there yet once check-in has begun", () => {
+  const words = { t: wordsFor("en", "unitPapers"), documents: wordsFor("en", "documents"), locale: "en" } as const
+  const some = [
+    places[0],
+    { ...places[1], state: "named" },
+    { ...places[5], state: "present", expectedName: "Ida Moss" },
+  ]
+  const text = JSON.stringify(unitPaper("absences", { title: "Forum", subtitle: "" }, some, words))
+  expect(text).toMatch(/Not here yet.*Tom Lee/)
+  expect(text).not.toMatch(/Ida Moss|Alexandra/)
+})
