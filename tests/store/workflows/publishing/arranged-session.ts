@@ -42,22 +42,30 @@ import { at, type SmallSession, smallSession } from "./session"
 export const DAY = "2027-01-13"
 const NIGHTS = { arrivesOn: "2027-01-12", leavesOn: "2027-01-14" }
 
-/** What an action has told whom: the texts of the messages by name, and everybody who has a message or has to be called. */
+/** What an action has told whom: the texts of the messages by name, and everybody who has a message or has to be called. `staffTexts`: the messages to staff about moves, which go beside those. */
 export async function outcomeOf(
   act: () => Promise<unknown>,
-): Promise<{ names: string[]; texts: Record<string, string> }> {
+): Promise<{ names: string[]; texts: Record<string, string>; staffTexts: string[] }> {
   await db().outboxMessage.deleteMany()
   const spy = vi.spyOn(telling, "tellPeople")
   spy.mockClear()
   const done = (await act()) as Outcome<unknown>
-  const messages = (await db().outboxMessage.findMany()).map(({ payload }) => payload)
-  const rounds = done?.ok === false ? [] : spy.mock.settledResults.map(({ value }) => value)
+  const messages = (await db().outboxMessage.findMany({ where: { kind: { not: "staff" } } })).map(
+    ({ payload }) => payload,
+  )
+  const calls =
+    done?.ok === false
+      ? []
+      : spy.mock.calls.map(([, , round], at) => ({ ...round, ...spy.mock.settledResults[at].value }))
+  const rounds = calls.filter(({ key }) => !key.startsWith("staff:"))
+  const staffTexts = calls
+    .filter((call) => !rounds.includes(call))
+    .flatMap(({ to, words }) => to.map((id) => words("zh-CN", id).lines.join("\n")))
   // A moved meeting also addresses the organiser as the owner of its tasks, who is then skipped as the author of the change.
-  const addressed =
-    done?.ok === false ? [] : spy.mock.calls.flatMap(([, , { to, key }]) => (key.startsWith("task:") ? [] : to))
+  const addressed = rounds.flatMap(({ to, key }) => (key.startsWith("task:") ? [] : to))
   const names = [...new Set([...messages.map(({ name }) => name), ...rounds.flatMap(({ toCall }) => toCall)])]
   expect(addressed, "one message for each person").toHaveLength(names.length)
-  return { names: names.sort(), texts: Object.fromEntries(messages.map(({ name, text }) => [name, text])) }
+  return { names: names.sort(), texts: Object.fromEntries(messages.map(({ name, text }) => [name, text])), staffTexts }
 }
 
 /** A session with a hotel, two buses and a lunch, in which nobody has a bed or a bus yet. */

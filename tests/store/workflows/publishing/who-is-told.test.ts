@@ -115,6 +115,7 @@ describe.each([
     const moved = await publish()
     expect(moved.names).toEqual(["周海燕", "李龚", "王伟"])
     expect(moved.texts.李龚).toContain("乘车改为：1月13日 周三 14:20")
+    expect(moved.staffTexts).toEqual([expect.stringContaining("代表团审议改为1月13日 周三 15:00")])
 
     // Neither what is past nor who has left the list is told, or counted.
     session.now.mockReturnValue(at(DAY, "13:00"))

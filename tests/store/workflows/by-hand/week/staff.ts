@@ -1,6 +1,6 @@
 // Keeps what the staff believe of the meetings that they do not attend, and holds the messages to staff against it.
 
-import { DEBATES, type Facts, type Message, PLENARIES, POSTS, STAFF, type Truth, type Values, WITH_MAIL } from "./cast"
+import { DEBATES, type Facts, type Message, PLENARIES, STAFF, type Truth, type Values, WITH_MAIL } from "./cast"
 import type { Fault } from "./oracle"
 import { isForStaff, readStaffNews } from "./reader"
 

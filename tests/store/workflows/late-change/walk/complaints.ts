@@ -253,9 +253,11 @@ export async function wronglyTold(
       complaints.push({ text: `${name} was not told` })
     // An undo deletes the task of moving cards, and tells its owner.
     const others = own.filter(({ text }) => !text.includes("不再由您办理 · 调整桌牌"))
-    // Staff hear of the moved meetings of their day.
-    const isStaffNews = ({ text }: Message): boolean =>
-      text.includes("请工作人员留意") && !isDeepStrictEqual(before.meetings, after.meetings)
+    // The staff of a congress hear of every moved meeting.
+    const isStaffNews = ({ subject }: Message): boolean =>
+      subject.includes("请工作人员留意") &&
+      after.places.some(({ personId, category }) => personId === id && category === "STAFF") &&
+      !isDeepStrictEqual(before.meetings, after.meetings)
     if (!others.every(isStaffNews) && (death || !mayHear.includes(id)))
       complaints.push({ text: `${name} was told for nothing: ${own[0].text}` })
   }
