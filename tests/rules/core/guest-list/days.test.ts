@@ -12,7 +12,7 @@ function missedBy(rows) {
   const ask = (doubt) => doubts.ask(doubt)
   const source = { columns: [...new Set(rows.flatMap(Object.keys))].map((heading) => ({ heading, use: "*keep" })) }
   const entries = rows.map((cells, at) => ({
-    values: { name: `Person ${at}` },
+    values: { name: `Person ${at}`, email: "" },
     row: {
       source,
       values: {},

@@ -41,7 +41,7 @@ function lodgedIn(place: string): Truth {
   const people = Object.fromEntries(
     PEOPLE.map((name) => [name, name === GUEST ? { bed: { place, from: 1, until: 2 } } : {}]),
   )
-  return { now: 0, people, common: {}, onLeave: [], unpublished: [], regained: {} }
+  return { now: 0, people, common: {}, onLeave: [], unpublished: [], regained: {}, followers: [] }
 }
 
 it.each([
