@@ -8,6 +8,7 @@ import { type HomeLine, LineRow, ToDoList } from "@/components/session/itinerary
 import { PLAIN_BUTTON } from "@/components/ui/link-fields"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { scopeCovers } from "@/lib/core/presence/rules/scope"
+import { toMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Masthead } from "@/lib/session/itineraries/schema/masthead"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
@@ -70,10 +71,15 @@ function withReplyLink(event: OwnEvent, address: string, { t }: OwnWords): OwnEv
   return { ...event, lines: [...event.lines, line] }
 }
 
-/** The card of a meeting says its lines, so that its row need not. */
-const withoutCardLines = (event: OwnEvent, meetingId: string): OwnEvent => ({
+/** The card of a meeting says its lines, so that its row need not. One with a time of its own, such as a bus, stays among the days. */
+const withoutCardLines = (
+  event: OwnEvent,
+  { meetingId, startsAt }: { meetingId: string; startsAt: string },
+): OwnEvent => ({
   ...event,
-  lines: event.lines.filter((line) => line.meetingId !== meetingId || line.section !== "day"),
+  lines: event.lines.filter(
+    (line) => line.meetingId !== meetingId || line.section !== "day" || line.at !== toMinutes(new Date(startsAt)),
+  ),
 })
 
 /** The days of all the home's events, and below them each bed and reply. */
@@ -149,7 +155,7 @@ export async function scheduleTab(home: Home, words: OwnWords, look: Look): Prom
   const inDays = events
     .filter(({ part }) => !later.some(({ eventId }) => eventId === part.event.id))
     .map((event) => (standing ? withReplyLink(event, home.home, words) : event))
-    .map((event) => (carded?.group.length === 1 ? withoutCardLines(event, carded.entry.meetingId) : event))
+    .map((event) => (carded?.group.length === 1 ? withoutCardLines(event, carded.entry) : event))
   const hasCode =
     carded?.group.length === 1 && !carded.entry.away && dayOf(new Date(carded.entry.startsAt), zone) <= dayOf(now, zone)
   return (
