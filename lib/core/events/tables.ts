@@ -19,9 +19,10 @@ export const eventTables = {
       draftRevision: whole,
       kind: code(z.enum(EVENT_KINDS).default("event")),
       bodyId: leftOut(perhaps("Body")),
+      venueId: leftOut(perhaps("Venue")),
     },
     {
-      internal: "createdAt archivedAt number shared venueId",
+      internal: "createdAt archivedAt number shared",
       nextTime: (event, next) => {
         const title = next.title || event.title
         const shortTitle = next.title ? nextShortTitle(event, title) : event.shortTitle
