@@ -94,9 +94,10 @@ async function dropCancelledOut(writing: Writing, ids: readonly string[]): Promi
     SELECT "participationId" AS id FROM "HandMessage"
     WHERE "participationId" = ANY(${ids}) AND "toldAt" IS NULL GROUP BY 1 HAVING count(*) > 1`
   if (several.length === 0) return
+  // The version's message to staff is written later, and needs the earlier one to cancel out.
   const waiting = await handMessages(
     tx,
-    Prisma.sql`m."participationId" = ANY(${several.map(({ id }) => id)}) AND ${IS_DERIVED} AND ${stillWaits(now)}`,
+    Prisma.sql`m."participationId" = ANY(${several.map(({ id }) => id)}) AND m.kind <> 'staff' AND ${IS_DERIVED} AND ${stillWaits(now)}`,
     now,
   )
   if (waiting.length === 0) return

@@ -173,8 +173,12 @@ it("an urgent change replaces an older one that waits for the morning", async ()
     await db().$transaction((tx) => publish(tx, session.organiser, event, id, night, null))
     await pumpAt(night)
   }
-  expect(vendors.received.map(({ text }) => /14:30.*16:00/.test(text))).toEqual([true, true])
-  expect(await arrivedAt(at("2027-01-13", "08:10"))).toBe(2)
+  expect(vendors.received.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/14:30.*16:00/),
+    expect.stringMatching(/14:30.*16:00/),
+    expect.stringMatching(/请工作人员留意.*改为[^：]*16:00/s),
+  ])
+  expect(await arrivedAt(at("2027-01-13", "08:10"))).toBe(3)
 })
 
 it("forgets what a messenger said of a number when its person is erased, and the rest after 30 days", async () => {

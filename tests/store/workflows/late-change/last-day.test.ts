@@ -67,7 +67,8 @@ test.each([
     expect(await groupTexts()).toEqual([])
     accepted(await confirmUrgent(session.checker, versionId, later(6)))
     expect(await state()).toEqual({ endsOn: day, closing, departures: Array(4).fill(day), meals })
-    expect(await groupTexts()).toEqual([expect.stringMatching(text)])
+    // The second matter is the news for the only member of staff, who needs no text for a group.
+    expect(await groupTexts()).toEqual([expect.stringMatching(text), undefined])
     accepted(await confirmUrgent(session.checker, accepted(await undo(changeId)).versionId, later(11)))
     expect(await state()).toEqual(before)
     expect(await groupTexts()).toEqual([])

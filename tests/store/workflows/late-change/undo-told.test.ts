@@ -59,12 +59,12 @@ test.each(["leave", "time"])(
   },
 )
 
-test("the undo of a change that was never published asks, and names the person and the owner of its task", async () => {
+test("the undo of a change that was never published asks, and names the person, but not the owner of its unannounced task", async () => {
   const busy = await busySession()
   const { eventId, organiser, people } = busy
   const leave = { what: "leave", who: people.王伟, scope: "event", reason: "住院", approvedBy: "主任" }
   const { changeId } = accepted(await busy.confirm(busy.asked(leave)))
   const { asked } = await atForm(() => undo(organiser, { eventId, changeId }, later(7)))
   expect(asked).toContain("恢复为变动前的状态")
-  expect(asked.split("\n").at(-1)).toBe("请电话通知周海燕、王伟。")
+  expect(asked.split("\n").at(-1)).toBe("请电话通知王伟。")
 })
