@@ -9,7 +9,7 @@ import { IN_LONDON, useEnglishDemo } from "../steps/english-demo"
 import { lookAt, pressButton, seeText } from "../steps/look"
 import { signedIn } from "../steps/sign-in"
 
-const demo = useEnglishDemo()
+const demo = useEnglishDemo({ withWeek: true })
 
 /** What next-intl shows for a message that lacks an argument: "people.import.title". */
 const MESSAGE_KEY = new RegExp(

@@ -8,7 +8,7 @@ import { runScript, said } from "@/tests/support/crash"
 export const IN_LONDON = { locale: "en-GB", timezoneId: "Europe/London" }
 
 /** `useBrowser` with the English demo. The result gets the path of an attendee's page when the demo is loaded. */
-export function useEnglishDemo() {
+export function useEnglishDemo({ withWeek = false } = {}) {
   const loaded = { link: "" }
   useBrowser({
     settings: () => DEMO_SETTINGS,
@@ -20,7 +20,7 @@ export function useEnglishDemo() {
         DATABASE_URL: demo.url,
         HUIWU_URL: "http://localhost",
       }
-      const run = runScript("tests/support/scripts/load-english-demo.ts", [], settings)
+      const run = runScript("tests/support/scripts/load-english-demo.ts", withWeek ? ["--week"] : [], settings)
       ;[, loaded.link = ""] = await said(run, /"delegateLink":"([^"]+)"/)
       await run.ended
       await grantToProgram(demo.url, demo.programUrl)
