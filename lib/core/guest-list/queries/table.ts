@@ -51,7 +51,8 @@ export async function guestListFor(
     (question) => maySeePersonal || namesSessions(question),
   )
   const demands = questions.length > 0 ? await loadDemand(db(), eventId) : new Map()
-  const days = isOrdinary ? eventDays(event).map(({ iso }) => iso) : []
+  const allDays = eventDays(event).map(({ iso }) => iso)
+  const days = isOrdinary ? allDays : []
   const listed = new Set(people.map(({ id }) => id))
   const showsArrivals = isOrdinary && mayReadPresence(actor)
   const arrivals = showsArrivals ? (await loadArrivals(db(), event)).filter(({ id }) => listed.has(id)) : []
@@ -61,7 +62,7 @@ export async function guestListFor(
   const columns = [
     ...(mayReadPresence(actor) ? [replyColumn(people, isOrdinary, words)] : []),
     ...(days.length > 1 || people.some(({ absentDays }) => absentDays.length > 0)
-      ? [daysColumn(people, days, words)]
+      ? [daysColumn(people, allDays, words)]
       : []),
     ...(showsArrivals ? [cameColumn(arrivals, words)] : []),
     ...questions.map((question) => {
