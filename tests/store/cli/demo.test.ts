@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from "vitest"
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest"
 import { statementsFor } from "@/lib/cars/car-accounts/queries/allowances"
 import { boardFor } from "@/lib/cars/cars/queries/board"
 import { workingDayAfter } from "@/lib/cli/demo/days"
@@ -328,6 +328,9 @@ async function shown() {
 }
 
 test("what waits, is found or is checked has the same order under every query plan", async () => {
+  // Something may fall due between two readings.
+  const stopped = vi.spyOn(clock, "now").mockReturnValue(clock.now())
+  onTestFinished(() => stopped.mockRestore())
   const [{ name }] = await db().$queryRaw`SELECT current_database()::text AS name`
   const reconnectWith = async (setting) => {
     await db().$executeRawUnsafe(`ALTER ROLE CURRENT_USER IN DATABASE "${name}" ${setting}`)
