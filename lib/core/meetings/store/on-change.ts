@@ -1,8 +1,7 @@
 import type { Absence, AnswerLine, Change, OnChange, Responder } from "@/lib/core/contracts/change"
 import { type Passing, passingRoles, type Role, successorOrNew } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
-import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { Participant } from "@/lib/core/people/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
@@ -31,8 +30,6 @@ import { unlistedSpeakers } from "./unlisted-speakers"
 
 const say = wordsOf("meetings")
 
-const isConference = (event: EventHead): boolean => eventTraits(event).hasOpenSessions && !isSmallMeeting(event)
-
 const missedMeetings = (absence: Absence, { before, now }: Change): MeetingPlan[] =>
   before.meetings
     .filter(({ closed, cancelled, to }) => !closed && !cancelled && (to ?? Infinity) > toMinutes(now))
@@ -41,7 +38,7 @@ const missedMeetings = (absence: Absence, { before, now }: Change): MeetingPlan[
 /** Successors come to the meeting anyway, or at a conference are free then. First for the chair are those who share it, for a speaker colleagues of the same unit. */
 function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event, after }: Change): Role {
   const people = after.participants
-  const isOpen = isOpenSession(meeting, eventTraits(event)) && !isConference(event)
+  const isOpen = isOpenSession(meeting, eventTraits(event)) && !hasGuestList(event)
   const { person, substitute } = absence
   const chairs = resolveScope(meeting.scopes, people, ["CHAIR"])
   const there = resolveScope(meeting.scopes, people, ["ATTEND", "CHAIR"])
@@ -50,7 +47,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
     (item) => item.role === role && item.moderator && item.participationId === person.id,
   )
   const coming = absence.others(meeting).filter((other) => isOpen || other === substitute || there.has(other.id))
-  const elsewhere = (isConference(event) && absence.freeAt?.(meeting)) || []
+  const elsewhere = (hasGuestList(event) && absence.freeAt?.(meeting)) || []
   const free = [...new Set([...coming, ...elsewhere])].filter(
     ({ id }) => !named.includes(id) && (role === "CHAIR" || !chairs.has(id)),
   )
@@ -66,8 +63,8 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
     successors: [...new Set([...near, ...free])],
     personal: true,
     // A session of a conference can go ahead without one of its speakers.
-    empty: isConference(event) ? "allowed" : undefined,
-    takesNew: isConference(event) && role === "SPEAK",
+    empty: hasGuestList(event) ? "allowed" : undefined,
+    takesNew: hasGuestList(event) && role === "SPEAK",
     memo: {
       inScope: named.includes(person.id),
       texts: textsOfRole(meeting, role),
@@ -141,7 +138,7 @@ const roles = passingRoles({
 /** The sessions of a conference that the absence leaves without a speaker. */
 function findSpeakerless(change: Change): MeetingPlan[] {
   const { absence, event, before } = change
-  if (!absence || !isConference(event)) return []
+  if (!absence || !hasGuestList(event)) return []
   return missedMeetings(absence, change)
     .filter((meeting) => holdsRole(meeting, "SPEAK", absence.person, before.participants))
     .filter((meeting) => {

@@ -1,8 +1,7 @@
 import type { Say } from "next-intl"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
-import { isSmallMeeting } from "@/lib/core/events/schema"
 import { sessionPeople } from "@/lib/core/meetings/rules/session-people"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
@@ -19,7 +18,7 @@ export function asWearers<Person extends Wearer & { readonly id: string }>(
   meetings: readonly MeetingPlan[],
   event: EventHead,
 ): readonly Person[] {
-  if (!eventTraits(event).hasOpenSessions || isSmallMeeting(event)) return people
+  if (!hasGuestList(event)) return people
   const speakers = new Set(
     meetings
       .filter(({ cancelled }) => !cancelled)

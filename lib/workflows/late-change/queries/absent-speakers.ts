@@ -1,6 +1,6 @@
 import type { CurrentEvent, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
-import { eventSettings, isSmallMeeting } from "@/lib/core/events/schema"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
+import { eventSettings } from "@/lib/core/events/schema"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -25,7 +25,7 @@ export async function listAbsentSpeakers(
   if (billed.length === 0) return []
   const row = await db().event.findUniqueOrThrow({ where: { id: eventId }, select: { kind: true, settings: true } })
   const event = { ...row, settings: eventSettings.parse(row.settings) }
-  if (!eventTraits(event).hasOpenSessions || isSmallMeeting(event)) return []
+  if (!hasGuestList(event)) return []
   const isPublished = (await db().planVersion.count({ where: { eventId, status: "PUBLISHED" } })) > 0
   const presenceOf = await presenceOfPeople(billed.map(({ who }) => who))
   const missed = billed.filter(
