@@ -35,6 +35,8 @@ export type RotaShift = Interval & {
   readonly meeting: (Interval & { readonly id: string }) | null
   /** Its place is the room of that meeting. */
   readonly inMeetingRoom: boolean
+  /** Its holders check people in at the front desk, from their links. */
+  readonly opensDesk: boolean
   /** Its meeting is cancelled. It keeps its holders, for the meeting may be restored. */
   readonly cancelled: boolean
   readonly revision: number
@@ -85,6 +87,7 @@ export const saveRotaShiftInput = inEvent.extend({
   from: localTime,
   to: localTime,
   meetingId: someId.default(null),
+  opensDesk: z.boolean().default(false),
   splitMinutes: z.int().min(15).max(720).nullable().default(null),
 })
 export type SaveRotaShiftInput = z.output<typeof saveRotaShiftInput>

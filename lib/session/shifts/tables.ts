@@ -38,6 +38,7 @@ export const shiftTables = {
       meetingStartsAt: moment,
       meetingEndsAt: moment,
       inMeetingRoom: flag,
+      opensDesk: flag,
       cancelled: flag,
     },
     { internal: "revision", onlyWithPersonalData: true },

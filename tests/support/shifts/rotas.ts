@@ -13,6 +13,7 @@ export const rotaShift = (id: string, from: number, to: number, more: Partial<Ro
   holders: [],
   meeting: null,
   inMeetingRoom: false,
+  opensDesk: false,
   cancelled: false,
   revision: 0,
   ...more,

@@ -4,7 +4,7 @@ import { pick } from "@/lib/kernel/pick"
 import { sortedBy } from "@/lib/kernel/tables/rows"
 import { POST_ROLE, type RotaShift } from "../schema"
 
-const PLAIN = ["id", "post", "place", "instructions", "needed", "inMeetingRoom", "cancelled"] as const
+const PLAIN = ["id", "post", "place", "instructions", "needed", "inMeetingRoom", "opensDesk", "cancelled"] as const
 type Instant = Date | string
 
 /** A shift as the database and an event file hold it. */

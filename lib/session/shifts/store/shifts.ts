@@ -25,11 +25,12 @@ import {
 import { offerOpenShifts } from "./sign-up"
 import { changeRota, planRota, type RotaChange, shiftRecord } from "./write"
 
-const audited = (shift: RotaShift): Record<string, string | number> => ({
+const audited = (shift: RotaShift): Record<string, string | number | boolean> => ({
   post: shift.post,
   place: shift.place,
   instructions: shift.instructions,
   needed: shift.needed,
+  opensDesk: shift.opensDesk,
   startsAt: fromMinutes(shift.from).toISOString(),
   endsAt: fromMinutes(shift.to).toISOString(),
 })
@@ -45,7 +46,7 @@ async function readForm({ tx, event }: Writing, input: SaveRotaShiftInput): Prom
   if (input.meetingId && !meeting) return refuse({ code: "no_such_meeting" })
   const inMeetingRoom = meeting !== undefined && (input.place === "" || isRoomOf(input.place, meeting))
   return accept({
-    ...pick(input, ["post", "instructions", "needed"]),
+    ...pick(input, ["post", "instructions", "needed", "opensDesk"]),
     ...hours.value,
     meeting: meeting ? pick(meeting, ["id", "from", "to"]) : null,
     place: inMeetingRoom ? meeting.room : input.place,

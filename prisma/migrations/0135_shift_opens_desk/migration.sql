@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "DutyShift" ADD COLUMN     "opensDesk" BOOLEAN NOT NULL DEFAULT false;
