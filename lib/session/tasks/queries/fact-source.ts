@@ -18,7 +18,7 @@ import { loadIdleTasks } from "./idle"
 import { taskRecords } from "./tasks"
 
 type Place = { venueName: string; name: string } | null
-type Row = Pick<TaskState, "id" | "ownerName" | "announcedHelperIds"> &
+type Row = Pick<TaskState, "id" | "ownerName" | "helperNames" | "announcedHelperIds"> &
   Omit<Occasion, "room"> & {
     announced: unknown
     oneOff: boolean
@@ -38,6 +38,8 @@ const placeOf = (roomId: Prisma.Sql): Prisma.Sql => Prisma.sql`
 const loadRows = (tx: Tx, eventId: string, ids: readonly string[]): Promise<Row[]> => tx.$queryRaw`
   SELECT task.id, json_build_object(${ANNOUNCED}) AS announced, task."oneOff", coalesce(person.name, '') AS "ownerName",
     ARRAY(SELECT "participationId" FROM "TaskHelper" WHERE "taskId" = task.id AND "announcedAt" IS NOT NULL) AS "announcedHelperIds",
+    ARRAY(SELECT helper.name FROM "TaskHelper" JOIN "Participation" own ON own.id = "participationId"
+      JOIN "Person" helper ON helper.id = own."personId" WHERE "taskId" = task.id ORDER BY own.id) AS "helperNames",
     m.id AS "meetingId", m.title, m."cancelledAt" IS NOT NULL AS cancelled, m."startsAt" AS start, m."roomId",
     e."startsOn" AS "firstDay",
     (${placeOf(Prisma.sql`m."roomId"`)}) AS place, (${placeOf(Prisma.sql`task."announcedRoomId"`)}) AS "announcedPlace",
@@ -95,6 +97,7 @@ export async function loadTaskStates(
       announcedHelperIds: row.announcedHelperIds,
       isNoticeOut: row.hasNotice && (plan?.meetings.some(({ id }) => id === row.meetingId) ?? true),
       ownerName: row.ownerName,
+      helperNames: row.helperNames,
       label: purpose && !task.title.includes(purpose) ? `${task.title} · ${purpose}` : task.title,
       occasion: keyOfOccasion(occasion),
       meetingTitle: occasion.title ?? "",

@@ -8,6 +8,7 @@ import { announcedOccasion, occasionColumns } from "./occasion"
 export type TaskState = TaskRecord & {
   readonly label: string
   readonly ownerName: string
+  readonly helperNames: readonly string[]
   readonly needsAccepting: boolean
   /** What it is for, as `keyOfOccasion` writes it. */
   readonly occasion: string

@@ -23,6 +23,7 @@ const heardValues = z.object({
   room: z.string().default(""),
   cardsKey: z.string().default(""),
   role: z.string().default("owner"),
+  team: z.string().default(""),
   /** The times of the reminders that had gone out. */
   reminders: texts,
   formerRoomId: z.string().default(""),
@@ -30,6 +31,9 @@ const heardValues = z.object({
   marks: texts,
 })
 type HeardTask = z.output<typeof heardValues>
+
+/** Changes with the owner and with the helpers. */
+const teamKey = ({ ownerId, helperIds }: TaskState): string => [ownerId, ...helperIds.toSorted()].join(" ")
 
 /** What had been announced to somebody of a task, before it became `next`. An owner who has accepted it always hears of its end. */
 export function heardOfTask(task: TaskState, next: TaskState | undefined, readerId: string): Arrangement {
@@ -45,6 +49,7 @@ export function heardOfTask(task: TaskState, next: TaskState | undefined, reader
     deadline: isOwner || task.announcedHelperIds.includes(readerId) ? known : "",
     startsAt: announced.announcedStartsAt ?? "",
     role: isOwner ? "owner" : "helper",
+    team: teamKey(task),
     occasion: announcedOccasion(announced),
     room: task.announcedRoom,
     ...(task.cardsKey && { cardsKey: task.cardsKey }),
@@ -99,6 +104,22 @@ function changeSince(heard: HeardTask, own: TaskState | undefined, isOwner: bool
   return own.isNoticeOut && !(own.dueAt && new Date(own.dueAt) > now) ? [] : ["meetingMoved"]
 }
 
+const isFirstMessage = ([reason]: readonly string[]): boolean => reason === "given" || reason === "helping"
+
+/** Adds the news of another owner or other helpers, for somebody who stays on the task. */
+function withTeamChange(reasons: string[], { team }: HeardTask, own: TaskState | undefined): string[] {
+  const hasNewTeam = own && !own.calledOff && team !== "" && team !== teamKey(own)
+  return hasNewTeam && !isFirstMessage(reasons) ? [...reasons, "newTeam"] : reasons
+}
+
+/** A first message and one about a new team name the helpers. */
+function helpersValue(task: TaskState | undefined, reasons: readonly string[]): SentenceValue {
+  const isNewTeam = reasons.includes("newTeam")
+  if (!task || !(isNewTeam || isFirstMessage(reasons))) return "none"
+  if (task.helperNames.length > 0) return { list: task.helperNames }
+  return isNewTeam ? "nobody" : "none"
+}
+
 const dayAndTime = (at: Date | null | undefined): SentenceValue => (at ? { dayAndTime: toMinutes(at) } : "none")
 
 /** A task that is new or has changed names its cards. */
@@ -146,7 +167,7 @@ export function taskNews(
   const own = task && isDoneBy(task, readerId) ? task : undefined
   const reasons = isFinished
     ? changeSinceFinish(heard, own, event)
-    : [...changeSince(heard, own, isOwner, now), ...reminders.map(({ why }) => why)]
+    : [...withTeamChange(changeSince(heard, own, isOwner, now), heard, own), ...reminders.map(({ why }) => why)]
   if (reasons.length === 0) return []
   const firstDay = reasons[0] === "eventMoved" ? instantOf(event.startsOn, "12:00", event.zone) : null
   const isLost = reasons[0] === "lost" || reasons[0] === "calledOff"
@@ -163,6 +184,7 @@ export function taskNews(
     room: task?.room || "none",
     firstDay: firstDay ? { day: toMinutes(firstDay) } : "none",
     owner: task && !isOwner && !isLost ? task.ownerName : "none",
+    helpers: helpersValue(task, reasons),
     cards: cardsValue(task, reasons[0]),
     ...dueValues(task?.startsAt, due),
     ...former,
@@ -172,7 +194,8 @@ export function taskNews(
       key,
       at: due ?? toMinutes(now),
       was,
-      isUnlisted: reasons.some((why) => ["meetingMoved", "eventMoved", "redo"].includes(why)) || (own && !isOwner),
+      isUnlisted:
+        reasons.some((why) => ["meetingMoved", "eventMoved", "redo", "newTeam"].includes(why)) || (own && !isOwner),
       news: isLost ? "lost" : "changed",
       sentence: { key: former ? "mail.moved" : "mail.task", values },
     },

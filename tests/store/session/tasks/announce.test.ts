@@ -3,7 +3,7 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { loadUnmailedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
 import { jobs } from "@/lib/session/tasks/store/jobs"
-import { assignOwner } from "@/lib/session/tasks/store/plan"
+import { assignOwner, updateTask } from "@/lib/session/tasks/store/plan"
 import { announceNewTasks, remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { acceptOwnTasks } from "@/lib/session/tasks/store/work"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
@@ -56,4 +56,20 @@ test("a helper hears of a task that its owner has already accepted, of a move, a
   expect(await takeMail(id)).toContain("会议时间或地点已调整 · 订车")
   accepted(await assignOwner(actor, { eventId, taskIds, ownerId: id }))
   expect(await takeMail(id)).toContain("新交办 · 订车")
+})
+
+test("the owner and the helpers hear of every change to who works on their task", async () => {
+  const { eventId, actor, owner, fields, addTask, addStaff } = await plenaryWithStaff()
+  const [helper, heir] = [await addStaff("郭勇"), await addStaff("曹骏")]
+  const taskId = await addTask("核对选票", { helperIds: [helper.id] })
+  await remindOfTasks(NOW)
+  expect(await takeMail(owner.id)).toMatch(/新交办 · 核对选票.*协办：郭勇/)
+  await takeMail(helper.id)
+  accepted(await assignOwner(actor, { eventId, taskIds: [taskId], ownerId: heir.id }))
+  expect(await takeMail(helper.id)).toMatch(/办理人员已调整 · 核对选票.*负责人：曹骏/)
+  expect(await takeMail(heir.id)).toMatch(/新交办 · 核对选票.*协办：郭勇/)
+  const { revision } = await db().task.findUniqueOrThrow({ where: { id: taskId } })
+  accepted(await updateTask(actor, { ...fields, taskId, revision, title: "核对选票", ownerId: heir.id }))
+  expect(await takeMail(heir.id)).toMatch(/办理人员已调整 · 核对选票.*无协办人/)
+  expect(await takeMail(helper.id)).toContain("不再由您办理")
 })
