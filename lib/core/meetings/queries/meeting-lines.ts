@@ -6,6 +6,7 @@ import { itemsOf, listed } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PlanPart } from "../checks"
 import { isOfficeOnly } from "../rules/calling"
+import { divideAgendaTime } from "../rules/item-calls"
 import { hasPlace } from "../rules/remote"
 import { joinedRoom } from "../rules/rooms"
 
@@ -21,7 +22,10 @@ export function meetingLines(
     : `/events/${event.id}/schedule?meeting=${meeting.id}`
   const action = mayEditArea(actor, membership, "meetings") ? { label: t("change"), href } : null
   const count = meeting.agenda.length
-  const minutes = meeting.agenda.reduce((sum, item) => sum + (item.minutes ?? 0), 0)
+  const { from, to, agenda } = meeting
+  const { fixed, open, share } = divideAgendaTime({ from: from ?? 0, to: to ?? 0, agenda })
+  const shared = fixed > 0 && from !== null ? open : 0
+  const length = { minutes: Math.round(fixed + shared * share), shared, share: Math.round(share) }
   // Auditors get no notice of a small meeting.
   const people = plan.participants.filter(({ category }) => category !== "AUDITOR")
   const isListed = (speaker: string): boolean =>
@@ -48,7 +52,7 @@ export function meetingLines(
       label: t("agenda"),
       text:
         count > 0
-          ? t("items", { count, minutes }) + warning
+          ? t("items", { count, ...length }) + warning
           : meeting.note
             ? t("noteOnly", { note: meeting.note })
             : t("noAgenda"),

@@ -63,11 +63,16 @@ export const withCalls = (scopes: readonly ScopeItem[], calls: ReadonlyMap<strin
   }),
 ]
 
-/** When the first `count` items are over. Items without minutes share the rest evenly, and an overlong agenda is scaled to fit. */
-export function timeAfterItems({ from, to, agenda }: TimedAgenda, count: number): number {
+/** `fixed`: the minutes that the items state. `open`: how many state none. Each of those gets an even `share` of the rest. */
+export function divideAgendaTime({ from, to, agenda }: TimedAgenda): { fixed: number; open: number; share: number } {
   const fixed = agenda.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0)
   const open = agenda.filter(({ minutes }) => minutes === null).length
-  const share = Math.max(ROUNDING, (to - from - fixed) / Math.max(1, open))
+  return { fixed, open, share: Math.max(ROUNDING, (to - from - fixed) / Math.max(1, open)) }
+}
+
+/** When the first `count` items are over. An overlong agenda is scaled to fit. */
+export function timeAfterItems({ from, to, agenda }: TimedAgenda, count: number): number {
+  const { fixed, open, share } = divideAgendaTime({ from, to, agenda })
   const scale = Math.min(1, (to - from) / Math.max(1, fixed + open * share))
   return from + Math.round(scale * agenda.slice(0, count).reduce((sum, { minutes }) => sum + (minutes ?? share), 0))
 }

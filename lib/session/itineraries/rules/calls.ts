@@ -7,7 +7,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Zone } from "@/lib/kernel/zoned"
 import type { SnapshotMeeting } from "../schema"
 
-type PublishedCall = { startsAt: string; endsAt: string; text: string; titles: string }
+export type PublishedCall = { startsAt: string; endsAt: string; text: string; titles: string }
 
 /** The times of those who come for some agenda items only, and how they are worded, by participation id. */
 export function publishedCalls(

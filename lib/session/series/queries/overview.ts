@@ -4,9 +4,10 @@ import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { laterDates, overviewLines } from "../rules/overview"
 import type { LaterDates } from "../schema"
+import { loadOwnDates } from "./own-dates"
 import { loadSeries } from "./series"
 
-/** `personId`: only the dates at which they are expected. */
+/** `personId`: only the dates at which they are expected, as they attend them. */
 type SeriesLines = (locale: Locale, personId?: string) => LaterDates
 
 /**
@@ -17,12 +18,13 @@ export async function loadSeriesLines(tx: Tx, event: EventHead): Promise<SeriesL
   const series = isSmallMeeting(event) ? await loadSeries(tx, event.id) : null
   if (!series) return () => ({ dates: [], lines: [] })
   const later = laterDates(series, event.id)
+  const datesOf = await loadOwnDates(tx, later)
   const known = new Map<string, readonly string[]>()
   return (locale, personId) => {
-    const own = later.filter(({ meeting }) => !personId || meeting.personIds.includes(personId))
+    const own = personId ? datesOf(personId) : later
     const t = wordsFor(locale, "series")
     if (own.length === 0) return { dates: [], lines: [t(later.length > 0 ? "overview.noneForYou" : "overview.none")] }
-    const key = `${locale} ${own.map(({ id }) => id)}`
+    const key = `${locale} ${own.map(({ meeting }) => [meeting.id, meeting.from, meeting.to, meeting.place])}`
     const wording = { zone: event.zone, locale, t, bookings: wordsFor(locale, "bookings") }
     const lines = known.get(key) ?? overviewLines(own, series.rule, wording)
     known.set(key, lines)

@@ -10,13 +10,19 @@ import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import type { Locale } from "@/lib/kernel/locale"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
-import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { isRemoteIn, placeWords } from "@/lib/session/itineraries/rules/online"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { loadSeriesLines } from "@/lib/session/series/queries/overview"
 import { datesLine, firstBody, firstMeetingLines, nextEntry, openingOf } from "../rules/first-mail"
 import { invitationWords, withOpening } from "../rules/invitation"
-import { expectedAt, meetingNoticeWords, type NoticeOccasion, placeFor } from "../rules/meeting-notice"
+import {
+  expectedAt,
+  findOwnCall,
+  hasSameHours,
+  meetingNoticeWords,
+  type NoticeOccasion,
+  placeFor,
+} from "../rules/meeting-notice"
 import type { Opening, Overview } from "../schema/news"
 import { type FirstLines, firstLinesOf } from "./first-lines"
 import { noticeSenderOf } from "./notice-sender"
@@ -163,13 +169,12 @@ export async function loadMeetingOpenings(
     const restate = (words: { body: string }): string => `${t("meeting.restated")}\n${words.body}`
     const restated = wantsAnswer ? restate(isFirst ? common : wordsOf("invited")) : undefined
     const forAll = (isUncertain && restated) || common.body
-    const hasOwnPlace = [before, plan].some((known) => known && isRemoteIn(known, known.meetings[0], id))
-    const body = !hasOwnPlace
-      ? forAll
-      : isUncertain && restated
-        ? restate(wordsOf("invited", id))
-        : wordsOf(occasion, id).body
-    const call = meeting && publishedCalls(meeting, event.zone, locale).get(id)
+    const hasOwnWords = [before, plan].some(
+      (known) => known && (isRemoteIn(known, known.meetings[0], id) || findOwnCall(known, id)),
+    )
+    const own = hasOwnWords ? wordsOf(occasion, id) : common
+    const body = isUncertain && restated ? (hasOwnWords ? restate(wordsOf("invited", id)) : restated) : own.body
+    const call = findOwnCall(plan, id, locale)
     const { request, wanted } = (wantsAnswer && requestTo(id, locale)) || {}
     const gist = [isUncertain ? body.split("\n", 2).join(" ") : body.split("\n")[0], wantsAnswer && call?.text]
       .filter(Boolean)
@@ -187,13 +192,12 @@ export async function loadMeetingOpenings(
           : { kind: "change", gist: request ?? gist },
     })
     const forGroup = wantsAnswer || occasion === "cancelled" ? forAll : undefined
-    const own = isFirst && call ? wordsOf(occasion, id) : { title: common.title, body }
     const hasPersonalPart = isFirst && firstLines?.hasPersonalPart
-    const was = before?.meetings[0]
-    const isSameTime = was?.startsAt === meeting?.startsAt && was?.endsAt === meeting?.endsAt
+    const isSameTime = before !== null && hasSameHours(before, plan, id)
     const keepsAnswer = occasion === "changed" && isSameTime && !isUncertain && !request
     return {
-      ...own,
+      title: own.title,
+      body,
       keepsAnswer,
       hasPersonalPart,
       forGroup,

@@ -15,7 +15,7 @@ import {
   type Zone,
   zoneLabel,
 } from "@/lib/kernel/zoned"
-import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
+import { type PublishedCall, publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { isRemoteIn } from "@/lib/session/itineraries/rules/online"
 import type { Change, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
@@ -109,6 +109,21 @@ export function whenWords(instant: Date, zone: Zone, { locale, t }: Wording, bes
     : t("meeting.when", { day: shortDay(instant, zone, locale), weekday: weekdayLabel(instant, zone, locale), time })
 }
 
+/** When somebody who comes for some agenda items only has to be there. Undefined for everybody else. */
+export function findOwnCall(
+  { event, meetings: [meeting] }: PlanSnapshot,
+  readerId: string,
+  locale?: Locale,
+): PublishedCall | undefined {
+  return meeting && publishedCalls(meeting, event.zone, locale).get(readerId)
+}
+
+/** Whether the reader is expected at the same hours in both plans. */
+export function hasSameHours(before: PlanSnapshot, after: PlanSnapshot, readerId: string): boolean {
+  const [was, is] = [before, after].map((plan) => findOwnCall(plan, readerId) ?? plan.meetings[0])
+  return was?.startsAt === is?.startsAt && was?.endsAt === is?.endsAt
+}
+
 /** The sentence that says what has become of the time and the place that people know from `before`. */
 function changedOpening(
   before: PlanSnapshot,
@@ -120,7 +135,7 @@ function changedOpening(
 ): string {
   const { zone } = before.event
   const [old] = before.meetings
-  const was = old?.startsAt ? new Date(old.startsAt) : from
+  const was = new Date((findOwnCall(before, readerId) ?? old)?.startsAt ?? from)
   const isMoved = was.getTime() !== from.getTime()
   const isElsewhere = ((old && placeFor(before, old, wording.t, readerId)) || wording.t("meeting.placeOpen")) !== place
   const inPlace = joinUrl && joinUrl !== old?.joinUrl ? "link" : "other"
@@ -155,7 +170,7 @@ export function meetingNoticeWords(
   if (!meeting?.startsAt || !meeting.endsAt) return { title: plan.event.title, body: t("meeting.timeOpen") }
   const { zone } = plan.event
   const calls = publishedCalls(meeting, zone, locale)
-  const ownCall = occasion === "invited" ? calls.get(readerId) : undefined
+  const ownCall = calls.get(readerId)
   const from = new Date(ownCall?.startsAt ?? meeting.startsAt)
   const { address = "" } = plan.rooms.find(({ id }) => id === meeting.roomId) ?? {}
   const isRemote = isRemoteIn(plan, meeting, readerId)
@@ -193,6 +208,7 @@ export function meetingNoticeWords(
     chairs.length > 0 ? t("meeting.chair", { names: listed(chairs, locale) }) : "",
     ...(agenda.length > 0 ? [t("meeting.agenda"), ...agenda] : []),
     ...new Set(called),
+    ownCall && occasion !== "invited" ? t("meeting.ownItems", { items: ownCall.titles }) : "",
     ...((occasion === "invited" && sender.fileLines?.(plan, locale, ownCall && [readerId])) || []),
     meeting.note,
     !ownCall && !isRemote && sender.arriveEarlyMinutes > 0 && !namesArrival(meeting.note)
@@ -201,12 +217,15 @@ export function meetingNoticeWords(
   ]
   const contact = `${sender.contactName} ${sender.contactPhone}`.trim()
   const [old] = before?.meetings ?? []
-  const isAsBefore = before !== null && isRemoteIn(before, old, readerId) === isRemote
+  const isAsBefore =
+    before !== null && isRemoteIn(before, old, readerId) === isRemote && hasSameHours(before, after, readerId)
+  const isPart = ownCall !== undefined || (before !== null && findOwnCall(before, readerId) !== undefined)
+  const part = isPart ? t("meeting.part", { title: meeting.title }) : meeting.title
   const kind = wordedAs === "changed" && isAsBefore && hasOnlyNewAgenda(old, meeting) ? "agenda" : wordedAs
   const lines = [
     kind === "changed"
-      ? changedOpening(before ?? after, meeting, from, place, wording, readerId)
-      : ownCall
+      ? changedOpening(before ?? after, { ...meeting, title: part }, from, place, wording, readerId)
+      : ownCall && kind === "invited"
         ? t("meeting.called", {
             title: meeting.title,
             time: whenWords(from, zone, wording),

@@ -3,6 +3,7 @@ import { askLeave } from "@/lib/core/leave/store/request"
 import { db } from "@/lib/platform/db"
 import { plannedChain } from "@/lib/session/unit-receipts/queries/chain"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { hasUnsentChange, meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
@@ -225,4 +226,38 @@ test("a new speaker on the agenda brings no seats to a meeting without them", as
   accepted(await saveAgenda(admin, saveAgendaInput.parse({ meetingId, revision, rows }), pass()))
   expect((await on("2027-03-01")).event.participations.map(({ personId }) => personId)).toContain(people.Dee)
   expect(await db().seatingPlan.count()).toBe(0)
+})
+
+test("a guest for one item reads their own time in every mail, and is told when it moves", async () => {
+  const { sentSeries, edit, cancel, on, deliver } = await weeklyOffice()
+  const toBen = async () => (await deliver()).find(({ name }) => name === "Ben Lowe")
+  await db().person.create({ data: { name: "Ben Lowe", email: "ben@example.org" } })
+  const items = ["Minutes (30 min)", "Audit (10 min)", "Budget (20 min)"]
+  await sentSeries({ rule: "FREQ=WEEKLY;BYDAY=MO;COUNT=2" })
+  accepted(await edit(await on("2027-03-08"), "one", { agenda: items.join("\n"), names: "Ben Lowe (item 3 only)" }))
+  expect((await toBen()).text).toMatch(/Time: .*9:30.*10:00/)
+  accepted(await edit(await on("2027-03-01"), "one", { agenda: items.join("\n"), names: "Ben Lowe (item 3 only)" }))
+  expect.soft((await toBen()).text).toMatch(/Later dates: Mon Mar 8 \(9:30/)
+  accepted(await edit(await on("2027-03-08"), "one", { joinUrl: "https://video.invalid/b" }))
+  expect.soft((await toBen()).text).toMatch(/Time: .*9:30.*10:00/)
+  accepted(await edit(await on("2027-03-08"), "one", { agenda: [items[1], items[2], items[0]].join("\n") }))
+  const moved = await toBen()
+  expect.soft(moved.subject).toMatch(/Change of meeting \(Mon Mar 8 9:00/)
+  expect.soft(moved.text).toMatch(/Your part of Stand-up, planned for Mon Mar 8 at 9:30.AM, now .* at 9:00.AM/)
+  expect.soft(moved.text).toMatch(/Time: .*9:00.*9:30/)
+  accepted(await edit(await on("2027-03-08"), "one", { agenda: items.join("\n") }))
+  await deliver()
+  accepted(await cancel(await on("2027-03-08"), "one"))
+  expect.soft((await toBen()).text).toMatch(/planned for Mon Mar 8 at 9:30/)
+})
+
+test.each([
+  ["Apologies\nBudget (20 min)\nOther business", "3 items, 60 minutes in all (2 items without minutes get 20 each)"],
+  ["Budget (20 min)\nAudit (10 min)", "2 items, 30 minutes in all"],
+  ["Budget\nAudit", "2 items"],
+])("the overview counts the minutes of %j as the items' times do", async (agenda, text) => {
+  const { admin, hold, pass } = await weeklyOffice()
+  const { meetingId } = accepted(await hold({ rule: "", agenda }))
+  const { lines } = await meetingPageFor(admin, meetingId, "en", pass())
+  expect(lines.find(({ label }) => label === "Agenda").text).toBe(text)
 })
