@@ -52,6 +52,8 @@ export function LateChangePanel(props: LateChangePanelProps) {
   const name = (id: string): string => people.get(id)?.shownName ?? formerNames.get(id) ?? ""
   const absent = new Set(change.absent)
   const leaving = slot.onLeave.filter((id) => placeOf.has(id) && !absent.has(id))
+  const hasSelection = participationIds.length > 0 || Boolean(props.seatId)
+  if (!hasSelection && nothing && !done && leaving.length === 0 && closed.length === 0) return null
   return (
     <Panel title={t("title")}>
       <LeaveStrip

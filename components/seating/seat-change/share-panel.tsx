@@ -33,7 +33,7 @@ export function SharePanel({
           <div className="flex flex-wrap items-end gap-2">
             <SelectField
               label={t("share.choose")}
-              className="min-w-0 flex-1"
+              className="w-full"
               value={from}
               onChange={(event) => setFrom(event.target.value)}
             >

@@ -149,8 +149,8 @@ async function arrangeSeats(page: Page, event: string, meeting: string): Promise
   await page.getByRole("dialog").getByText("全部人员均有座位").waitFor()
   await axe(page)
   await page.getByRole("button", { name: `确认排座（调整 ${DEPUTIES + OBSERVERS.length} 人）` }).click()
-  await page.getByText("参加人员均已安排座位。").waitFor()
   await page.getByText(`${DEPUTIES + OBSERVERS.length} 人已就座`).waitFor()
+  await expect.poll(() => page.getByRole("heading", { name: /^未排座/ }).count()).toBe(0)
 }
 
 /** Click, click: two neighbours change places; then both are locked and stay. */
