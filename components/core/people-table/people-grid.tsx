@@ -19,11 +19,14 @@ import { useGridKeys } from "./use-grid-keys"
 
 /** Edited in the person's form, not in the cell. */
 const IN_FORM: readonly RosterColumn[] = ["listNumber", "name", "needs"]
-/** Free text, which may wrap. Other columns stay on one line. */
+/** Free text, which may wrap anywhere. */
 const WIDE: readonly string[] = ["name", "unit", "post", "needs", "diet", "accessNeeds"] satisfies RosterColumn[]
 
-const mayWrap = (column: TableColumn): boolean =>
-  typeof column === "string" ? WIDE.includes(column) : column.editor === "text"
+/** Groups and choices wrap between words when the table is short of room. Numbers and addresses never do. */
+function wrappingOf(column: TableColumn): string {
+  if (typeof column === "string" ? WIDE.includes(column) : column.editor === "text") return "min-w-28"
+  return typeof column !== "string" || column === "groupName" ? "break-keep" : "whitespace-nowrap"
+}
 
 type Props = {
   table: PeopleModel
@@ -152,7 +155,7 @@ export function PeopleGrid({
                   {...keys.cellProps(rowIndex, at + 1)}
                   style={TIGHT}
                   onDoubleClick={() => open(rowIndex, at + 1)}
-                  className={mayWrap(column) ? "min-w-28" : "whitespace-nowrap"}
+                  className={wrappingOf(column)}
                 >
                   {content(row, rowIndex, column, at + 1)}
                 </td>

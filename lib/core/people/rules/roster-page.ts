@@ -74,7 +74,7 @@ export function rosterPage<P extends RosterPerson>(people: readonly P[], view: R
   }
 }
 
-/** These are hidden at first where a list has answers, so that the answers fit on the screen. */
+/** These are hidden at first where a list has answers, so that the answers fit on the screen. So is the phone beside an email. */
 const BEHIND_ANSWERS: readonly string[] = ["listNumber", "post", "rank"]
 
 /** All columns that a reader can have, and those that a view shows. `added` ones stand before the phone. */
@@ -98,10 +98,9 @@ export function columnsOfView(
   const isOrdinary = !ASSEMBLIES[assembly].followsCongressRules
   const inUse = added.filter(({ isInUse }) => isInUse)
   const hasAnswers = isOrdinary && inUse.filter(({ editor }) => editor).length > 1
-  const usual = [
-    ...usualColumns(rows, isOrdinary).filter((id) => !hasAnswers || !BEHIND_ANSWERS.includes(id)),
-    ...inUse.map(({ id }) => id),
-  ]
+  const filled = usualColumns(rows, isOrdinary)
+  const behindAnswers = filled.includes("email") ? [...BEHIND_ANSWERS, "phone"] : BEHIND_ANSWERS
+  const usual = [...filled.filter((id) => !hasAnswers || !behindAnswers.includes(id)), ...inUse.map(({ id }) => id)]
   const wanted = view.columns === "" ? usual : ["name", ...view.columns.split(",")]
   return { offered, shown: offered.filter((id) => wanted.includes(id)) }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { inView, rosterPage } from "@/lib/core/people/rules/roster-page"
+import { columnsOfView, inView, rosterPage } from "@/lib/core/people/rules/roster-page"
 import type { RosterPerson } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { type RosterView, rosterView, viewQuery, WHOLE_LIST } from "@/lib/core/people/schema/roster-view"
@@ -55,6 +55,23 @@ describe("the pages of the list", () => {
     expect(
       rosterPage([{ ...(first as RosterPerson), groupName: "", listNumber: 0, rank: null }], WHOLE_LIST).columns,
     ).toEqual(["name", "category"])
+  })
+
+  it.each([
+    { answers: 2, email: "a@example.org", contacts: ["email"] },
+    { answers: 2, email: "", contacts: ["phone"] },
+    { answers: 0, email: "a@example.org", contacts: ["phone", "email"] },
+  ])("show $contacts at first beside $answers answers", ({ answers, email, contacts }) => {
+    const rows = [{ ...somebody(1), phone: "+447700900123", email }]
+    const added = Array.from({ length: answers }, (_, at) => ({
+      id: `q${at}`,
+      label: "",
+      editor: "one",
+      isInUse: true,
+    }))
+    const { shown, offered } = columnsOfView({ rows, added, maySeePersonal: true }, { columns: "" }, "ordinary")
+    expect(shown.filter((id) => id === "phone" || id === "email")).toEqual(contacts)
+    expect(offered).toContain("phone")
   })
 
   it("under headings keep the chosen order inside each group", () => {
