@@ -18,6 +18,7 @@ import { askFirst } from "@/lib/platform/editing"
 import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
 import { giveBack, type KeptPlace, keepAnswers } from "@/lib/workflows/publishing/store/kept-answers"
 import { tellLines } from "@/lib/workflows/publishing/store/tell-lines"
+import { tellReturnedStaff } from "@/lib/workflows/publishing/store/tell-staff"
 import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
 import { type Absent, answersToAbsence } from "../queries/absent"
 import { loadUnarranged, type StoredChange } from "../queries/unpublished"
@@ -186,6 +187,8 @@ export async function leaveEnds(reporting: Reporting, id: string): Promise<() =>
       unarranged.map((change) => change.id),
     )
     if (wasKept) await followOtherLeave(reporting, row.participationId)
+    const writing = await writingIn(reporting, row.participation.eventId)
+    if (writing) await tellReturnedStaff(writing)
   }
 }
 

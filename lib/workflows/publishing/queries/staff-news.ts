@@ -15,8 +15,9 @@ import { holderIdsOf, loadShifts } from "@/lib/session/shifts/queries/rota"
 import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
 import {
   findMovedMeetings,
-  listStaffToTell,
+  findStaffToTell,
   type MovedMeeting,
+  type StaffAudience,
   type StaffWork,
   type Workforce,
 } from "../rules/staff-news"
@@ -24,7 +25,7 @@ import type { NewsLine } from "../schema/news"
 import type { PlanBeliefs } from "./plan-news"
 
 /** A move, the staff who have to hear of it, and its sentence. */
-export type StaffMove = MovedMeeting & { readonly ids: ReadonlySet<string>; readonly word: (locale: Locale) => string }
+export type StaffMove = MovedMeeting & StaffAudience & { readonly word: (locale: Locale) => string }
 
 async function loadWork({ tx, event, plan, now }: PublishedReading): Promise<StaffWork[]> {
   const tasks = [...(await loadTaskStates(tx, event.id)).values()].filter(
@@ -96,10 +97,24 @@ export async function loadStaffMoves(
   return moved.map((moves) =>
     moves.map((move) => ({
       ...move,
-      ids: new Set(listStaffToTell(move, workforce)),
+      ...findStaffToTell(move, workforce),
       word: (locale) => wordMove(move, locale),
     })),
   )
+}
+
+/** The same for the published versions with these numbers, by number. Callers check permissions. */
+export async function loadMovesSince(
+  reading: PublishedReading,
+  numbers: readonly (number | null)[],
+): Promise<Map<number | null, StaffMove[]>> {
+  const plans = new Map<number | null, PlanSnapshot>()
+  for (const number of new Set(numbers)) {
+    const plan = number && (await publishedPlan(reading.tx, reading.event.id, number))
+    if (plan) plans.set(number, plan)
+  }
+  const moves = await loadStaffMoves(reading, [...plans.values()])
+  return new Map([...plans.keys()].map((number, at) => [number, moves[at] ?? []]))
 }
 
 /** A line for each meeting that differs from a version that the person may believe, by participation id. Callers check permissions. */
@@ -107,13 +122,10 @@ export async function loadStaffLines(
   reading: PublishedReading,
   beliefs: PlanBeliefs,
 ): Promise<Map<string, ((locale: Locale) => NewsLine)[]>> {
-  const plans = new Map<number | null, PlanSnapshot>()
-  for (const number of new Set([...beliefs.values()].flatMap((own) => [...own.values()].flat()))) {
-    const plan = number && (await publishedPlan(reading.tx, reading.event.id, number))
-    if (plan) plans.set(number, plan)
-  }
-  const moves = await loadStaffMoves(reading, [...plans.values()])
-  const movesSince = new Map([...plans.keys()].map((number, at) => [number, moves[at] ?? []]))
+  const movesSince = await loadMovesSince(
+    reading,
+    [...beliefs.values()].flatMap((own) => [...own.values()].flat()),
+  )
   return new Map(
     Array.from(beliefs, ([id, own]) => [
       id,

@@ -57,8 +57,11 @@ function listWorkersBeside(move: MovedMeeting, { work, parentIds, zone }: Workfo
     .flatMap(({ ids }) => ids)
 }
 
-/** The participation ids of the staff who hear of a move in no other way, unless they are on leave at its old and its new time. */
-export function listStaffToTell(move: MovedMeeting, workforce: Workforce): string[] {
+/** Participation ids. `awayIds`: those who are left out of `ids`, because they are on leave at a move's old and its new time. */
+export type StaffAudience = Readonly<Record<"ids" | "awayIds", ReadonlySet<string>>>
+
+/** The staff who hear of a move in no other way. */
+export function findStaffToTell(move: MovedMeeting, workforce: Workforce): StaffAudience {
   const { staffIds, work, presence, zone } = workforce
   const versions = [move.was, move.is]
   const informed = new Set([
@@ -70,8 +73,9 @@ export function listStaffToTell(move: MovedMeeting, workforce: Workforce): strin
       ({ id: meetingId, startsAt }) =>
         !startsAt || absentOf([id], presence, { meetingId, startsAt: new Date(startsAt) }).length > 0,
     )
-  return [...new Set(staffIds ?? listWorkersBeside(move, workforce))].filter((id) => !informed.has(id) && !isAway(id))
+  const all = (staffIds ?? listWorkersBeside(move, workforce)).filter((id) => !informed.has(id))
+  return { ids: new Set(all.filter((id) => !isAway(id))), awayIds: new Set(all.filter(isAway)) }
 }
 
-/** The round of the messages that a version sends to staff. */
-export const staffRound = (versionId: string): string => `staff:${versionId}`
+/** The round of the messages to staff. A version names it by its own id. */
+export const staffRound = (id: string): string => `staff:${id}`

@@ -110,3 +110,16 @@ test("a return from leave that has not begun goes out with its approval, is conf
   )
   expect((await changesOf(organiser, eventId))?.changes).toMatchObject([{ hasReturned: true }])
 })
+
+test("staff who return from leave hear once of the moves that they have missed", async () => {
+  const { session, propose, publish, ofStaff } = await staffedDesk("congress")
+  const { eventId, organiser } = session
+  for (const from of ["15:00", "16:00"]) await publish(await propose(from))
+  await db().handMessage.updateMany({ data: { toldAt: later(6), how: "direct" } })
+  const { id } = await db().presence.findFirstOrThrow({ where: { participation: { person: { name: "高远" } } } })
+  accepted(await editPlan(recordReturn)(organiser, { eventId, id }, later(6)))
+  expect((await ofStaff()).flatMap(({ open }) => open)).toMatchObject([
+    { name: "高远", words: { lines: [{ text: expect.stringMatching(/代表团审议改为1月13日\D*16:00/) }] } },
+  ])
+  expect(await db().heardFact.count({ where: { round: "" } })).toBe(0)
+})
