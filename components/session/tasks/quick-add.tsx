@@ -5,7 +5,8 @@ import { type FormEvent, useEffect, useMemo, useRef, useState } from "react"
 import { HowCounted } from "@/components/core/office/how-counted"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
-import { TextField } from "@/components/ui/field"
+import { SelectField, TextField } from "@/components/ui/field"
+import { namedOptions } from "@/components/ui/field-group"
 import { Provisional } from "@/components/ui/provisional"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
@@ -70,6 +71,7 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
   const read = readTaskLine(line, { ...scene, staff, now: new Date(Date.now() + ahead) }, chosen)
   const { task, ownerContact, dueWords, questions, unknown, unreadTimes } = read
   const owner = staff.find(({ id }) => id === task.ownerId)
+  const offered = meetings.filter(({ cancelled }) => !cancelled)
   const clear = () => {
     setLine("")
     setChosen({})
@@ -144,6 +146,17 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
         ) : null}
         {hasFailed ? <span className="text-seal">● {t("line.peopleFailed")}</span> : null}
       </output>
+      {line !== "" && offered.length > 1 ? (
+        <SelectField
+          label={t("fields.meeting")}
+          value={task.meetingId ?? ""}
+          onChange={({ target }) => setChosen({ ...chosen, meeting: target.value })}
+          className="max-w-md"
+        >
+          <option value="">{t("wholeEvent")}</option>
+          {namedOptions(offered.map(({ id, title }) => ({ id, name: title })))}
+        </SelectField>
+      ) : null}
       <HowCounted steps={read.dueSteps} />
       {unreadTimes.length > 0 ? (
         <fieldset aria-label={t("line.keepUnread")} className="m-0 border-0 p-0">

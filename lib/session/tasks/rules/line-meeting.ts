@@ -60,8 +60,8 @@ function findChineseMentions(line: string, meeting: Meeting): Mention[] {
 const outweighs = (a: Mention, b: Mention): boolean =>
   a.at <= b.at && a.end >= b.end && (a.end - a.at > b.end - b.at || (a.isWhole && !b.isWhole))
 
-/** The id of the meeting that the words of a task name. Null if they name none, or several. */
-export function findNamedMeeting(line: string, meetings: readonly Meeting[]): string | null {
+/** The ids of the meetings that the words of a task may name. */
+export function findNamedMeetings(line: string, meetings: readonly Meeting[]): string[] {
   const words = splitWords(line)
   const mentions = meetings
     .filter(({ cancelled }) => !cancelled)
@@ -69,6 +69,5 @@ export function findNamedMeeting(line: string, meetings: readonly Meeting[]): st
       isAlphabetic(meeting.title) ? findEnglishMentions(words, meeting) : findChineseMentions(line, meeting),
     )
   const best = mentions.filter((mention) => !mentions.some((other) => outweighs(other, mention)))
-  const [id = null, another] = new Set(best.map((mention) => mention.id))
-  return another ? null : id
+  return [...new Set(best.map(({ id }) => id))]
 }

@@ -7,7 +7,7 @@ import type { TaskRecord } from "../schema"
 import { parseUnlistedId } from "../schema/choices"
 import { areaOfTitle, areasCalled } from "./area-words"
 import { deadlinesOfTime, preferDaytime, timesOfLine } from "./line-deadline"
-import { findNamedMeeting } from "./line-meeting"
+import { findNamedMeetings } from "./line-meeting"
 import { type ChooseOwner, fullNamesIn, type LinePeople, readEnglishPeople } from "./line-names"
 import { findNameBeforeTime, type OwnerContact, splitAtContact } from "./line-new-name"
 import { type PeopleReader, readOwner, takeOwnerTag } from "./line-owner"
@@ -153,6 +153,8 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
   }
   const settle = (part: LinePart, all: readonly string[]): string | null => {
     const options = [...new Set(all)]
+    // The form offers every meeting, whatever the line says.
+    if (part === "meeting" && chosen.meeting !== undefined) return chosen.meeting || null
     const answer = options.length > 1 ? options.find((option) => option === chosen[part]) : (options[0] ?? "")
     if (answer === undefined) questions.push({ part, options })
     return answer || null
@@ -174,7 +176,8 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
   const { times, sure, unread } = timesOfLine(line, context.meetings, newName ? [...people, newName] : people)
   const [only] = sure && times.length === 1 && questions.length === 0 ? times : []
   const stated = tagged ?? (only ? settle("meeting", only.meetingIds) : null)
-  const given = stated ?? (questions.length === 0 ? findNamedMeeting(line, context.meetings) : null)
+  const named = stated || questions.length > 0 ? [] : findNamedMeetings(line, context.meetings)
+  const given = stated ?? settle("meeting", named.length > 1 ? [...named, ""] : named)
   const readings = times.map((time) => ({
     time,
     deadlines: preferDaytime(

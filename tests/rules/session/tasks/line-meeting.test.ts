@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { readTaskLine } from "@/lib/session/tasks/rules/line"
-import { findNamedMeeting } from "@/lib/session/tasks/rules/line-meeting"
+import { findNamedMeetings } from "@/lib/session/tasks/rules/line-meeting"
 import { lineGround } from "@/tests/support/task-line"
 
 const meetings = [
@@ -27,13 +27,13 @@ test.each([
   ["布置数字经济分论坛", "分论坛：数字经济"],
   ["print badges for the conference", null],
   ["fill the welcome packs", null],
-  ["buy pens for the workshop", null],
+  ["buy pens for the workshop", ["Workshop: Mapping", "Workshop: Grant writing"]],
   ["buy clay for the Pottery workshop", null],
-  ["photograph the keynote and the dinner", null],
+  ["photograph the keynote and the dinner", ["Opening keynote", "Conference dinner"]],
   ["整理上次全体会议纪要", null],
   ["起草安全会议方案", null],
 ])("%s names %s", (line, id) => {
-  expect(findNamedMeeting(line, meetings)).toBe(id)
+  expect(findNamedMeetings(line, meetings)).toEqual([id ?? []].flat())
 })
 
 test.each([
@@ -43,4 +43,32 @@ test.each([
   ["苏波 分发开幕式材料 @预备会议", { meetingId: "预备会议" }],
 ])("%s gets its meeting and deadline", (line, task) => {
   expect(readTaskLine(line, lineGround())).toMatchObject({ task, questions: [] })
+})
+
+const withDelegations = () => {
+  const ground = lineGround()
+  const debates = ["青山代表团会议（审议政府工作报告）", "青山代表团会议（审议常委会和两院报告）"]
+  return {
+    ...ground,
+    meetings: [...ground.meetings, ...debates.map((title, at) => ({ id: `青山${at}`, title, cancelled: false }))],
+  }
+}
+
+test("a line that fits several meetings asks which is meant, and offers the whole event", () => {
+  expect(readTaskLine("苏波 青山代表团会议室摆好桌牌和茶水", withDelegations()).questions).toEqual([
+    { part: "meeting", options: ["青山0", "青山1", ""] },
+  ])
+})
+
+test.each([
+  ["苏波 青山代表团会议室摆好桌牌和茶水", "青山1"],
+  ["苏波 青山代表团会议室摆好桌牌和茶水", ""],
+  ["苏波 摆好茶水", "青山0"],
+  ["苏波 检查开幕式音响", "青山0"],
+  ["苏波 检查开幕式音响", ""],
+])("%s belongs to the meeting that is chosen: %s", (line, meeting) => {
+  expect(readTaskLine(line, withDelegations(), { meeting })).toMatchObject({
+    task: { meetingId: meeting || null },
+    questions: [],
+  })
 })
