@@ -6,7 +6,7 @@ import { Button } from "@/components/ui/button"
 import { unusedWords } from "@/lib/workflows/placeholders/rules/paste/marks"
 import type { PasteKind } from "@/lib/workflows/placeholders/rules/paste/read-paste"
 import { SourceText } from "./source-text"
-import { mayConfirmTogether, type Paste, type Pasted, TYPED } from "./use-paste"
+import { type Paste, type Pasted, TYPED } from "./use-paste"
 
 type Props = {
   paste: Paste
@@ -24,7 +24,6 @@ export function PasteResult({ paste, pasted: { reading }, busy, mayInvite, onSav
   const { chosen, lines } = paste
   const own = paste.proposals.filter(({ line }) => line !== TYPED)
   const offered = own.filter(({ doubt }) => doubt).length
-  const together = own.filter(mayConfirmTogether).length
   const clear = own.length - offered
   const unused = unusedWords(lines).length
   const otherKind = reading.kind === "paragraph" ? "replies" : "paragraph"
@@ -66,7 +65,6 @@ export function PasteResult({ paste, pasted: { reading }, busy, mayInvite, onSav
               {t(offered + unused > 0 ? "ignoreRest" : "done")}
             </Button>
           )}
-          {together > 1 ? <Button onClick={paste.confirmAll}>{t("confirmAll", { count: together })}</Button> : null}
           <Button tone="quiet" onClick={() => paste.show(null)}>
             {t(clear > 0 ? "discard" : "next")}
           </Button>

@@ -52,7 +52,7 @@ export function UnitTable({ table, first, origin, actions }: Props): ReactElemen
 
   const shown: GridRow[] = [
     ...rows
-      .map((row) => ({ row, proposal: paste.proposals.find((proposal) => rowIdOf(proposal) === row.id) ?? null }))
+      .map((row) => ({ row, proposal: paste.proposals.findLast((proposal) => rowIdOf(proposal) === row.id) ?? null }))
       .filter(({ row, proposal }) => proposal || FILTERS[filter](row)),
     ...paste.proposals.filter((proposal) => rowIdOf(proposal) === null).map((proposal) => ({ row: null, proposal })),
   ]

@@ -13,10 +13,6 @@ export const TYPED = -1
 
 export const rowIdOf = ({ options: [change] }: Proposal): string | null => ("id" in change ? change.id : null)
 
-/** Leave, a further place, and another holder for a named one are each confirmed in their row. */
-export const mayConfirmTogether = ({ line, doubt, options: [{ kind }] }: Proposal): boolean =>
-  line !== TYPED && doubt !== null && doubt !== "noPlace" && doubt !== "notInvited" && kind !== "leave"
-
 export type Paste = {
   readonly pasted: Pasted | null
   /** The source, with what the user has decided since. */
@@ -30,7 +26,6 @@ export type Paste = {
   /** Puts a proposal into its row, in place of any other there. The chosen words then count as used. */
   readonly propose: (proposal: Proposal) => void
   readonly confirm: (proposal: Proposal, change: PlaceChange) => void
-  readonly confirmAll: () => void
   readonly dismiss: (proposal: Proposal) => void
 }
 
@@ -80,14 +75,15 @@ export function usePaste(first: Pasted | null): Paste {
       if (chosen && proposal.line === chosen.line) setPlaced([...placed, chosen])
       choose(null)
     },
-    confirm: (proposal, change) =>
+    confirm(proposal, change) {
+      const id = rowIdOf(proposal)
+      const isReplaced = (other: Proposal): boolean => other !== proposal && "id" in change && rowIdOf(other) === id
       setProposals((all) =>
-        all.map((other) => (other === proposal ? { ...other, options: [change], doubt: null } : other)),
-      ),
-    confirmAll: () =>
-      setProposals((all) =>
-        all.map((proposal) => (mayConfirmTogether(proposal) ? { ...proposal, doubt: null } : proposal)),
-      ),
+        all
+          .filter((other) => !isReplaced(other))
+          .map((other) => (other === proposal ? { ...other, options: [change], doubt: null } : other)),
+      )
+    },
     dismiss: (proposal) => setProposals((all) => all.filter((other) => other !== proposal)),
   }
 }

@@ -166,6 +166,8 @@ test.each<[string, string[], string[]?]>([
   ["方晴:\n安监的常青也去", [], ["安监的常青也去"]],
   ["1. 水务局", [], ["水务局"]],
   ["1. 教育局 杨丽萍\n2. 教育局 杨丽萍换成周联", ["区教育局1 周联"]],
+  ["1. 教育局 杨丽萍\n\n不好意思，教育局改为周联副局长参加", ["区教育局1 周联 副局长"]],
+  ["1. 教育局 杨丽萍\n\n教育局改为周联参加，麻烦登记", ["区教育局1 杨丽萍", "区教育局1 周联?"], ["麻烦登记"]],
 ])("%s", (text, proposed, unused = []) => {
   const reading = readPaste(text, { rows: table(NAMED), dealtWith: NOTHING }, lookup, "replies")
   expect(reading.proposals.map(({ options, doubt }) => `${show(options[0])}${doubt ? "?" : ""}`)).toEqual(proposed)

@@ -13,6 +13,7 @@ export const COMING = "参加|参会|出席|列席|到会|与会"
 const BEFORE_COMING =
   "不一定|不确定|不|无法|没法|未必|未|没|能够|能|可以|可|应该|估计|争取|尽量|[准按]时|确[认定]|本人|暂定|暂|[也都均已]"
 export const RECEIVED = "已?收到|已?知悉|已阅|知道了|好的|谢谢"
+export const SORRY = "[很真]?抱歉|不好意思|对不起"
 export const AWAY_REASON = "[病事公休]假|因[病事公]|有事|生病|出差|外出|缺席"
 const PARTICLES = "[了啦哈啊呀哦]{0,3}(?!\\p{sc=Han})"
 /** These say no only where the clause ends with them: 赶不上火车 is a reason. */
@@ -29,7 +30,7 @@ export const STAYS_AWAY = new RegExp(
   "u",
 )
 /** What leads up to a no or excuses it, and is no reason. */
-const NO_REASON = /(?:我|本人|就|[这本]次|实在|确实|真的|只[能好]|所以|特此|[很真]?抱歉|不好意思|对不起){1,4}$/u
+const NO_REASON = new RegExp(`(?:我|本人|就|[这本]次|实在|确实|真的|只[能好]|所以|特此|${SORRY}){1,4}$`, "u")
 /** 不用请假, 不是不去 */
 const DENIES = /(?:[不没未][是能用会有必想]?|[不无]需要?)$/u
 /** Beside leave, these may limit it to a part of the time, or put it in doubt. */

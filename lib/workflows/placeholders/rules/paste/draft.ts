@@ -58,15 +58,12 @@ export class Draft {
 
   propose(next: Drafted): undefined {
     const earlier = next.row && this.draftOf(next.row)
-    // A doubt must not cost a clear name that is not saved yet. Its words stay unused.
-    if (
-      earlier &&
-      earlier.options[0].kind === "name" &&
-      (next.options[0].kind === "leave" || (next.doubt && !earlier.doubt))
-    )
-      return
-    if (earlier) this.understand(earlier.line, earlier.words)
-    this.drafted = [...this.drafted.filter((each) => each !== earlier), next]
+    const isNamed = earlier?.options[0].kind === "name"
+    if (isNamed && next.options[0].kind === "leave") return
+    // A doubt must not cost a clear name that is not saved yet, so it is offered beside it.
+    const kept = isNamed && next.doubt && !earlier.doubt ? earlier : undefined
+    if (earlier && !kept) this.understand(earlier.line, earlier.words)
+    this.drafted = [...this.drafted.filter((each) => each === kept || !each.row || each.row !== next.row), next]
   }
 
   /** Somebody who has another unit's place is only a namesake. */

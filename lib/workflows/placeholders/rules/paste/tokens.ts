@@ -3,7 +3,7 @@ import { beginsWithSurname } from "@/lib/core/names/rules/common-surnames"
 import { normaliseName } from "@/lib/core/names/rules/normalise"
 import { isPendingName } from "@/lib/core/people/rules/import/placeholder-text"
 import { kindOfLatin, kindOfWord } from "@/lib/core/people/rules/import/words"
-import { AWAY_REASON, COMING, RECEIVED, STAYS_AWAY } from "@/lib/session/unit-receipts/rules/chain/answer"
+import { AWAY_REASON, COMING, RECEIVED, SORRY, STAYS_AWAY } from "@/lib/session/unit-receipts/rules/chain/answer"
 import { PHONE } from "@/lib/session/unit-receipts/rules/chain/entry"
 import type { Range } from "../../schema/paste"
 import { isSurnameAndTitle } from "../short-title"
@@ -71,7 +71,7 @@ const PATTERNS: readonly (readonly [TokenKind, RegExp])[] = [
   [
     "filler",
     sticky(
-      `(?:我们?|本)(?:单位|街道|公司|[局镇乡委办])|我们|增加|本人|@\\S{1,12}(?=\\s)|(?<!\\p{sc=Han})[男女](?!\\p{sc=Han})|(?:主要|分管)(?:负责同志|负责人|领导)?|同志|报名|参[会加]人员?|现(?=[改换调更变])|(?:填报)?单位(?:名称)?|盖章|联系电话|电话|手机|姓名|职务|(?<![\\w])R[0-9a-f]{6}(?!\\w)|${english("and|from|for us")}`,
+      `${SORRY}|(?:我们?|本)(?:单位|街道|公司|[局镇乡委办])|我们|增加|本人|@\\S{1,12}(?=\\s)|(?<!\\p{sc=Han})[男女](?!\\p{sc=Han})|(?:主要|分管)(?:负责同志|负责人|领导)?|同志|报名|参[会加]人员?|现(?=[改换调更变])|(?:填报)?单位(?:名称)?|盖章|联系电话|电话|手机|姓名|职务|(?<![\\w])R[0-9a-f]{6}(?!\\w)|${english("and|from|for us")}`,
     ),
   ],
 ]
