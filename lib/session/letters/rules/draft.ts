@@ -206,11 +206,16 @@ export const tellsOfChange = (kind: LetterContent["kind"]): boolean =>
   kind === "change" || kind === "postponed" || kind === "cancelled"
 export const callsMeeting = (kind: LetterContent["kind"]): boolean => !tellsOfChange(kind) && kind !== "supplement"
 
-/** A session's letter has its schedule. The receipt asks about beds and meals, so meetings of one day get none. */
+/** Whether a letter's reply form asks about arrival, beds and meals: for a whole session, and for a meeting of several days. */
+export function asksAboutStay(context: LetterContext, meetingId: string | null): boolean {
+  if (!meetingId && !isSmallMeeting(context.event)) return true
+  const day = (minutes: number): string => dayOf(fromMinutes(minutes), context.event.zone)
+  return meetingsOfLetter(context, meetingId).some(({ from, to }) => day(from) !== day(to - 1))
+}
+
 function usualAnnexes(context: LetterContext, meetingId: string | null): LetterContent["annexes"] {
   if (!meetingId && !isSmallMeeting(context.event)) return ["schedule", "receipt"]
-  const day = (minutes: number): string => dayOf(fromMinutes(minutes), context.event.zone)
-  return meetingsOfLetter(context, meetingId).some(({ from, to }) => day(from) !== day(to - 1)) ? ["receipt"] : []
+  return asksAboutStay(context, meetingId) ? ["receipt"] : []
 }
 
 /** From the county up, it is the standing committee that convenes a session (地方组织法), and not its office. */

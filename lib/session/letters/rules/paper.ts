@@ -17,7 +17,7 @@ import type { LetterContent } from "../schema"
 import { LETTER_ANNEXES, LETTER_PARTS } from "../schema"
 import type { LetterPaper } from "../schema/paper"
 import type { LetterContext } from "./draft"
-import { letterRecipients, meetingsOfLetter, placeOfMeeting } from "./draft"
+import { asksAboutStay, letterRecipients, meetingsOfLetter, placeOfMeeting } from "./draft"
 
 const HEADINGS = {
   reason: "原因",
@@ -53,6 +53,19 @@ const table = (title: string, landscape: boolean, columns: Record<string, number
   foot,
   columns: Object.entries(columns).map(([header, width]) => ({ header, width })),
 })
+
+function replyForm(withStay: boolean): LetterPaper["tables"][number] {
+  const columns = {
+    姓名: 5,
+    职务: 7,
+    手机: 7,
+    是否参加: 5,
+    请假事由或受托人: 10,
+    ...(withStay && { 到达时间: 6, 车牌号: 5, 住宿: 3, 饮食: 3, 随行人数: 5 }),
+  }
+  const rows = Array.from({ length: 8 }, () => Object.keys(columns).map(() => ""))
+  return table("回执", true, columns, rows, `单位（盖章）：${"\u3000".repeat(14)}联络员及电话：`)
+}
 
 /** The schedule with one line for each slot. The groups' rooms follow in the same annex, so the annexes keep their numbers. */
 function scheduleRows(context: LetterContext, meetingId: string | null): string[][] {
@@ -137,25 +150,7 @@ export function annexTables(
       ),
       people: people.map(({ id }) => id),
     }),
-    receipt: () =>
-      table(
-        "回执",
-        true,
-        {
-          姓名: 5,
-          职务: 7,
-          手机: 7,
-          是否参加: 5,
-          请假事由或受托人: 10,
-          到达时间: 6,
-          车牌号: 5,
-          住宿: 3,
-          饮食: 3,
-          随行人数: 5,
-        },
-        Array.from({ length: 8 }, () => Array(10).fill("")),
-        `单位（盖章）：${"\u3000".repeat(14)}联络员及电话：`,
-      ),
+    receipt: () => replyForm(asksAboutStay(context, letter.meetingId)),
     seats: () => ({
       ...table(
         `${seated?.title ?? ""}座次表`,

@@ -41,6 +41,7 @@ import {
   tellsOfChange,
 } from "../rules/draft"
 import { letterBody } from "../rules/paper"
+import { withReplyForm } from "../rules/reply"
 import type { LetterContent } from "../schema"
 import {
   type draftLetterInput,
@@ -153,12 +154,13 @@ export async function editLetter(actor: Actor, input: z.output<typeof editLetter
     if (upload) await tx.letterFile.create({ data: { ...upload, letterId: id }, select: { id: true } })
     if (input.edit === "detach") await tx.letterFile.deleteMany({ where: { id: input.fileId, letterId: id } })
     const refilled = input.edit === "refill" && refilledParts(letter, ground)
-    const { data: content } = letterContent.safeParse({
+    const { data: edited } = letterContent.safeParse({
       ...letter,
       ...refilled,
       ...(input.edit === "fields" && input.fields),
     })
-    if (!content) return refuse({ code: "letter_too_long" })
+    if (!edited) return refuse({ code: "letter_too_long" })
+    const content = withReplyForm(letter, edited)
     if (input.edit === "fields" && isSame(content, letterContent.parse(letter))) return accept(null)
     const data = {
       content,

@@ -12,6 +12,7 @@ import type { ReplyRow } from "@/lib/workflows/placeholders/rules/paste/draft"
 import { type Lookup, lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
 import { splitLines, unusedWords } from "@/lib/workflows/placeholders/rules/paste/marks"
 import { type PasteReading, readPaste } from "@/lib/workflows/placeholders/rules/paste/read-paste"
+import { withoutNotice } from "@/lib/workflows/placeholders/rules/paste/reply-form"
 import { proposeForRow } from "@/lib/workflows/placeholders/rules/paste/typed-name"
 import { PASTE_LIMITS, type Proposal } from "@/lib/workflows/placeholders/schema/paste"
 import type { PasteInput, TypedInput } from "../schema"
@@ -79,7 +80,7 @@ export async function readReplyForm(
 ): Promise<Outcome<string>> {
   const access = await checkReader(actor, eventId)
   const lines = access.ok ? await readLines(file) : access
-  return lines.ok ? accept(lines.value.join("\n")) : lines
+  return lines.ok ? accept(withoutNotice(lines.value).join("\n")) : lines
 }
 
 /** What the words for one row's name propose. Writes nothing. Refusals: no_such_event, not_allowed, no_such_person, given_name_unread. */

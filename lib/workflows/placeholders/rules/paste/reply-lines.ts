@@ -3,12 +3,13 @@ import { ENTRY_NUMBER } from "@/lib/session/unit-receipts/rules/chain/entry"
 import type { Span } from "../../schema/paste"
 import type { Lookup } from "./lookup"
 import { hasWords } from "./marks"
+import { FORM_TITLE, findForms, type ReplyForm, readRow } from "./reply-form"
 import { type Token, tokenise } from "./tokens"
 import { isPerson } from "./written-people"
 
 /**
  * What one unit says in one line. `unit` is "" if nothing tells it. `isSure`: the unit is beyond doubt. `isOwnUnit`: the line names
- * it, rather than a sender or a heading above.
+ * it or is a row of its form, rather than a line below a sender.
  */
 export type Reply = {
   readonly line: number
@@ -23,9 +24,6 @@ const NOBODY: Speaker = { unit: "", isSure: false }
 const CHAIN_HEAD = /^\s*[#＃] ?接龙/u
 /** WeChat copies a message as its sender, its time and its text, each in a line. */
 const TIME_LINE = /^(?:\d{4}[-/年])?(?:\d\d?[-/月]\d\d?日?\s)?[上下]?午?\s?\d\d?:\d\d(?::\d\d)?\s?$/u
-const FORM_TITLE = /^[^:：\t]*(?:回执单?|报名表?)\s*$/u
-const NAME_HEADING = /^(?:姓名|name)$/iu
-const HEADING_CELL = /^(?:序号|编号|姓名|name|post|job title|organi[sz]ation)$/iu
 
 /** The lines between the head of a 接龙 and its first entry are the organiser's own, and may have numbers too. */
 function chainPreamble(lines: readonly string[]): Set<number> {
@@ -83,21 +81,6 @@ function isSenderLine(tokens: readonly Token[], isAboveTime: boolean): boolean {
     : words.some(({ kind }) => kind === "unit") && words.every(({ kind }) => kind === "unit" || kind === "filler")
 }
 
-/**
- * The tokens of a form's row, whose heading says which cell has the name. Another cell that seems to name an unknown person is a
- * remark such as 已向罗区长请假, and stays unread, unless it says who stands in for whom.
- */
-function inRow(tokens: readonly Token[], text: string, nameColumn: number, lookup: Lookup): Token[] {
-  const columnOf = ({ from }: Token): number => text.slice(0, from).split("\t").length - 1
-  const hasName = tokens.some((token) => isPerson(token) && columnOf(token) === nameColumn)
-  if (!hasName || tokens.some(({ kind }) => ["for", "by", "swap", "was"].includes(kind))) return [...tokens]
-  const strangers = tokens.filter(({ kind, text: name }) => kind === "name" && lookup.findPeople(name).length === 0)
-  const remarks = new Set(strangers.map(columnOf).filter((column) => column !== nameColumn))
-  return tokens.map((token) =>
-    token.kind !== "mark" && remarks.has(columnOf(token)) ? { ...token, kind: "word" } : token,
-  )
-}
-
 /** Cuts pasted replies into what each unit says. `spans` marks the headings, numbers and senders, by line. */
 export function splitReplies(
   lines: readonly string[],
@@ -108,19 +91,24 @@ export function splitReplies(
   const replies: Reply[] = []
   const senders: string[] = []
   let above = NOBODY
-  let nameColumn = -1
+  const forms = findForms(lines)
+  const signerOf = ({ foot }: ReplyForm): Speaker | undefined =>
+    foot
+      .map((line) => speakerIn(tokenise(lines[line] ?? "", 0, lookup), invited, lookup))
+      .find(({ isNamed }) => isNamed)
   const spans = lines.map((text, line): Span[] => {
     const number = (NUMBERING.exec(text) ?? /^\s*\d{1,3}(?:[.．、]|(?=\s))/u.exec(text))?.[0].length ?? 0
     const isRow = text.includes("\t")
     if (!hasWords(text) || (number > 0 && !isRow)) above = NOBODY
     senders.push(above.unit)
     const whole: Span[] = [{ from: 0, to: text.length, use: "understood" }]
-    const cells = text.split("\t").map((cell) => cell.replace(/\s/gu, ""))
-    if (!isRow || cells.some((cell) => HEADING_CELL.test(cell)))
-      nameColumn = cells.findIndex((cell) => NAME_HEADING.test(cell))
-    if (preamble.has(line) || TIME_LINE.test(text) || (isRow && cells.some((cell) => HEADING_CELL.test(cell))))
-      return whole
-    const tokens = inRow(tokenise(text, number, lookup), text, isRow ? nameColumn : -1, lookup)
+    const form = forms.find(({ start, end }) => start <= line && line < end)
+    if (form?.start === line) above = signerOf(form) ?? above
+    // A signature whose unit is unknown stays unused, like the rows above it.
+    const isSigned = form?.foot.includes(line) && above.unit !== ""
+    if (preamble.has(line) || TIME_LINE.test(text) || form?.start === line || isSigned) return whole
+    const written = tokenise(text, number, lookup)
+    const tokens = form && isRow ? readRow(written, text, form, lookup) : written
     if (
       FORM_TITLE.test(text) &&
       number === 0 &&
@@ -141,6 +129,7 @@ export function splitReplies(
           .map((token): Span => ({ ...token, use: "understood" })),
       ]
     }
+    const isEntry = form !== undefined && form.columns.name >= 0 && (isRow || line < (form.foot[0] ?? 0))
     const parts = splitAtUnits(tokens, lookup)
     // In 张三 甲局 李四 乙局 the names stand before their units.
     const isTangled =
@@ -153,7 +142,7 @@ export function splitReplies(
         tokens: part,
         unit: speaker.unit,
         isSure: speaker.isSure && !isTangled,
-        isOwnUnit: own.isNamed,
+        isOwnUnit: own.isNamed || isEntry,
       })
       // The rows of a form leave a repeated unit out. In a chat, a line that names a unit ends the sender's message.
       if (own.isNamed) above = isRow ? own : NOBODY
