@@ -63,6 +63,7 @@ export const REVERSIBLE_ACTS: readonly string[] = [
   "give-back-shift",
   "/tasks",
   "/reply",
+  "/desk",
 ] satisfies (FormName | keyof typeof ACTS)[]
 
 /** Every route below /p/… and /s/… that takes a post. One that is not "open" is made with `checkedRoute`. */
@@ -73,6 +74,7 @@ export const ACTS = {
   "/materials": FORMS["save-note"],
   "/[eventId]": "asks",
   "/reply": "asks",
+  "/desk": "asks",
   "/cars": "asks",
   "/follow-up": "asks",
   "/record": "asks",

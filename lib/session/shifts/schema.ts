@@ -48,6 +48,9 @@ export type Rota = { readonly shifts: readonly RotaShift[]; readonly isSent: boo
 /** So many hours before a shift it can no longer be given back, because the organiser might not notice. */
 export const GIVE_BACK_HOURS = 3
 
+/** A shift opens the front desk so many minutes before it begins, and keeps it open as long after its end. */
+export const DESK_MARGIN_MINUTES = 60
+
 /** A meeting as a shift follows it. */
 export type FollowedMeeting = Interval & { readonly id: string; readonly room: string; readonly cancelled: boolean }
 

@@ -215,6 +215,8 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "POST /api/channels/[token]": { stranger: 404, params: { token: link } },
   "GET /p/[link]/unit": { stranger: 404, params: { link } },
   "POST /p/[link]/unit": { stranger: 404, params: { link } },
+  "GET /p/[link]/desk": { stranger: 404, params: { link } },
+  "POST /p/[link]/desk": { stranger: 404, params: { link } },
   "GET /p/[link]/reply": { stranger: 404, params: { link } },
   "POST /p/[link]/reply": { stranger: 404, params: { link } },
   "GET /p/[link]/channels": { stranger: 404, params: { link } },

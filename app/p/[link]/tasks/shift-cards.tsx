@@ -2,7 +2,7 @@ import type { ReactNode } from "react"
 import { ProblemBox } from "@/app/_link/problem-box"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
-import { Fold, Send } from "@/components/ui/link-fields"
+import { Fold, PLAIN_BUTTON, Send } from "@/components/ui/link-fields"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { periodLabel } from "@/lib/kernel/zoned"
@@ -46,6 +46,11 @@ function ShiftCard({ shift, ...sheet }: Sheet & { shift: OwnShift }): ReactNode 
             <Send>{t("own.confirm")}</Send>
           </PostForm>
         )}
+        {shift.opensDesk ? (
+          <a href={`/p/${link}/desk`} className={PLAIN_BUTTON}>
+            {t("own.desk")}
+          </a>
+        ) : null}
         <ProblemBox {...{ link, words, work, problems }} />
         {shift.mayGiveBack ? (
           <Fold title={t("own.giveBack")}>

@@ -13,6 +13,8 @@ export const deskCheckInInput = z.object({
   isHere: z.boolean(),
 })
 
+export const helperCheckInInput = z.object({ id: idInput, isHere: z.stringbool() })
+
 export const walkInInput = newcomerInput.omit({ phone: true }).extend({ eventId: idInput, day: isoDay })
 
 /** Somebody as the front desk sees them on one day. */
@@ -37,4 +39,6 @@ export type DeskLine = {
   /** The time of their check-in; "" without one. */
   readonly cameAt: string
   readonly isAtDesk: boolean
+  /** They have a shift, and are not on the list of people. No total counts them. */
+  readonly isHelper?: true
 }

@@ -23,6 +23,7 @@ import type { BadgeSheets, BadgeStock } from "@/lib/session/documents/schema/bad
 import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import { loadUnlistedHolderIds } from "@/lib/session/shifts/queries/desk"
 import { asWearers, badgeDays, badgeFace, badgeMark, byGroup } from "../rules/badges"
 import { checkInCode } from "../rules/codes"
 import type { attendancePaperInput } from "../schema/inputs"
@@ -45,7 +46,7 @@ async function layOut(
   return { kind: "badgeSheets", event: event.title, ...layOutBadges(stock), brand, badges }
 }
 
-/** Badges with the check-in code of everybody who is not away for the rest of the event, or of one person. Only for those who may issue links; missing ones are made. */
+/** Badges with the check-in code of everybody, helpers too, who is not away for the rest of the event, or of one person. Only for those who may issue links; missing ones are made. */
 export async function printBadges(
   actor: UserActor,
   eventId: string,
@@ -56,8 +57,11 @@ export async function printBadges(
   if (!event) return refuse({ code: "no_such_event" })
   const { presence, meetings } = await stateOfEvent(eventId)
   const rest = occasionsOfEvent(event, meetings, when.now)
-  const wearers = asWearers(stillListed(await groupedPeople(eventId)), await meetingPlansOf(eventId), event).filter(
-    ({ id }) => (only ? id === only : isHere(presence, id, rest)),
+  const helperIds = hasGuestList(event) ? await loadUnlistedHolderIds(db(), eventId) : []
+  const helpers = helperIds.length > 0 ? await groupedPeople(eventId, db(), helperIds) : []
+  const everybody = [...stillListed(await groupedPeople(eventId)), ...helpers]
+  const wearers = asWearers(everybody, await meetingPlansOf(eventId), event).filter(({ id }) =>
+    only ? id === only : isHere(presence, id, rest),
   )
   if (wearers.length === 0) return refuse({ code: "nothing_to_print" })
   const people = order === "name" ? strokeOrder(wearers, event.settings) : byGroup(wearers)

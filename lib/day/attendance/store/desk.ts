@@ -10,11 +10,14 @@ import { addNewcomer } from "@/lib/core/guest-list/store/newcomer"
 import { writeAnswers } from "@/lib/core/guest-list/store/write"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { cleanValues } from "@/lib/core/people/rules/clean"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, type DelegateActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
 import { equalsIgnoringCase } from "@/lib/platform/like"
+import { isOnDeskShift, loadUnlistedHolderIds } from "@/lib/session/shifts/queries/desk"
 import { mayKeepDoor } from "../policy"
-import type { deskCheckInInput, walkInInput } from "../schema/desk"
+import { staysAway } from "../rules/desk"
+import type { deskCheckInInput, helperCheckInInput, walkInInput } from "../schema/desk"
 import { seatArrivals } from "./seat-arrivals"
 
 type OnDay = { readonly eventId: string; readonly day: string }
@@ -37,8 +40,9 @@ async function writeCheckIns(
   ids: readonly string[],
   isHere: boolean,
 ): Promise<Outcome<null>> {
+  const isKnown = [ON_LIST, { id: { in: await loadUnlistedHolderIds(tx, event.id) } }]
   const people = await tx.participation.findMany({
-    where: { eventId: event.id, id: { in: [...ids] }, ...ON_LIST },
+    where: { eventId: event.id, id: { in: [...ids] }, OR: isKnown },
     select: { id: true, person: { select: { name: true } }, deskCheckIns: { where: { day } } },
   })
   if (people.length < new Set(ids).size) return refuse({ code: "no_such_person" })
@@ -60,7 +64,28 @@ async function writeCheckIns(
   return accept(null)
 }
 
-/** Checks people in for a day, or takes that back. Whoever is checked in counts as coming, whatever they had replied. A second check-in keeps the time of the first. */
+/** Whoever has arrived counts as coming, whatever they had replied, and gets a chair. */
+async function admitArrivals(writing: Writing, day: string, ids: readonly string[]): Promise<Outcome<null>> {
+  const party = await loadAttendees(writing.tx, writing.event.id, ids)
+  const arrived = party.filter(({ id, reply }) => ids.includes(id) && ["DECLINED", "WAITING", "NONE"].includes(reply))
+  if (arrived.length === 0) return seatArrivals(writing, day, ids)
+  const admitted = await writeAnswers(
+    writing,
+    arrived.map(({ id }) => ({ id, reply: "COMING" })),
+  )
+  // Guests return with their host, but nobody has said that these are here.
+  const away = party.filter(({ id, reply }) => !ids.includes(id) && reply === "DECLINED")
+  const kept =
+    admitted.ok && away.length > 0
+      ? await writeAnswers(
+          writing,
+          away.map(({ id }) => ({ id, reply: "DECLINED" })),
+        )
+      : admitted
+  return kept.ok ? seatArrivals(writing, day, ids) : kept
+}
+
+/** Checks people in for a day, or takes that back. A second check-in keeps the time of the first. */
 export const checkInAtDesk = (
   actor: Actor,
   { ids, isHere, ...input }: z.output<typeof deskCheckInInput>,
@@ -68,24 +93,25 @@ export const checkInAtDesk = (
 ): Promise<Outcome<null>> =>
   atDesk(actor, input, now, async (writing) => {
     const written = await writeCheckIns(writing, input.day, ids, isHere)
-    if (!written.ok || !isHere) return written
-    const party = await loadAttendees(writing.tx, input.eventId, ids)
-    const arrived = party.filter(({ id, reply }) => ids.includes(id) && ["DECLINED", "WAITING", "NONE"].includes(reply))
-    if (arrived.length === 0) return seatArrivals(writing, input.day, ids)
-    const admitted = await writeAnswers(
-      writing,
-      arrived.map(({ id }) => ({ id, reply: "COMING" })),
-    )
-    // Guests return with their host, but nobody has said that these are here.
-    const away = party.filter(({ id, reply }) => !ids.includes(id) && reply === "DECLINED")
-    const kept =
-      admitted.ok && away.length > 0
-        ? await writeAnswers(
-            writing,
-            away.map(({ id }) => ({ id, reply: "DECLINED" })),
-          )
-        : admitted
-    return kept.ok ? seatArrivals(writing, input.day, ids) : kept
+    return written.ok && isHere ? admitArrivals(writing, input.day, ids) : written
+  })
+
+/** The same for today, from the link of somebody whose shift opens the desk. They cannot admit anybody who has declined or waits. */
+export const checkInAsHelper = (
+  helper: DelegateActor,
+  { id, isHere }: z.output<typeof helperCheckInInput>,
+  now: Date,
+): Promise<Outcome<null>> =>
+  inEventAs(THE_PROGRAM, helper.eventId, mayKeepDoor, async (tx, event): Promise<Outcome<null>> => {
+    const day = dayOf(now, event.zone)
+    const isEventDay = hasGuestList(event) && eventDays(event).some(({ iso }) => iso === day)
+    if (!isEventDay || !(await isOnDeskShift(tx, helper, now))) return refuse({ code: "not_allowed" })
+    const person = (await loadAttendees(tx, event.id, [id])).find((attendee) => attendee.id === id)
+    if (isHere && person && staysAway(person.reply)) return refuse({ code: "not_allowed" })
+    const written = await writeCheckIns({ tx, actor: helper, event, now }, day, [id], isHere)
+    // The reply and the chair follow from the arrival. The helper's link answers for nobody else.
+    const following = { tx, actor: { ...THE_PROGRAM, name: helper.name }, event, now }
+    return written.ok && isHere ? admitArrivals(following, day, [id]) : written
   })
 
 /** Adds somebody to the list for this day, also beyond the event's limit, and checks them in. */

@@ -12,6 +12,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { mayPlanTasks, mayReadTasks } from "@/lib/session/tasks/policy"
+import { mayOpenDesk } from "../policy"
 import { type FillProposal, proposeFill } from "../rules/fill"
 import type { RotaPage, RotaPerson } from "../schema/page"
 import { holderIdsOf, loadDraftMeetings, loadOtherStaffIds, loadRotaFacts, loadShifts, onlyHelpingIn } from "./rota"
@@ -69,6 +70,7 @@ export async function rotaFor(
     startsOn: event.startsOn,
     now: toMinutes(now),
     mayPlan,
+    mayOpenDesk: mayOpenDesk(actor, access),
     isSent: rota.isSent,
     allowsSignUp: rota.allowsSignUp,
     facts,

@@ -8,7 +8,8 @@ export type RotaPerson = Readonly<
 >
 
 export type RotaPage = Readonly<
-  Record<"eventId" | "startsOn", string> & Record<"mayPlan" | "mayRecordAbsence" | "isSent" | "allowsSignUp", boolean>
+  Record<"eventId" | "startsOn", string> &
+    Record<"mayPlan" | "mayOpenDesk" | "mayRecordAbsence" | "isSent" | "allowsSignUp", boolean>
 > & {
   readonly zone: Zone
   readonly now: number

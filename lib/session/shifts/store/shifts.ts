@@ -2,12 +2,14 @@ import type { z } from "zod"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import type { Writing } from "@/lib/core/contracts/change"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { newId } from "@/lib/platform/new-id"
+import { mayOpenDesk } from "../policy"
 import { holderIdsOf, loadDraftMeetings, loadHelperIds } from "../queries/rota"
 import { isLive, openPlaces } from "../rules/conflicts"
 import { isRoomOf } from "../rules/follow"
@@ -81,6 +83,9 @@ export const saveShift = (actor: Actor, input: SaveRotaShiftInput, now: Date): P
     const { tx, event } = writing
     const form = await readForm(writing, input)
     if (!form.ok) return form
+    const isOpenAlready = shifts.some(({ id, opensDesk }) => id === input.shiftId && opensDesk)
+    const access = input.opensDesk && !isOpenAlready ? await eventFor(actor, event.id, tx) : null
+    if (access && !mayOpenDesk(actor, access)) return refuse({ code: "not_allowed" })
     const parts = splitHours(form.value, input.shiftId ? null : input.splitMinutes)
     const fits = checkLength(parts)
     if (!fits.ok) return fits

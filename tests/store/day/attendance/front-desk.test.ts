@@ -1,14 +1,22 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test, vi } from "vitest"
+import { GET as helperDesk, POST as postToDesk } from "@/app/p/[link]/desk/route"
+import { GET as ownSheet } from "@/app/p/[link]/tasks/route"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { deskFor } from "@/lib/day/attendance/queries/desk"
 import { checkInCode } from "@/lib/day/attendance/rules/codes"
 import { findAtDesk } from "@/lib/day/attendance/rules/desk"
+import { printBadges } from "@/lib/day/attendance/store/badges"
 import { addWalkIn, checkInAtDesk } from "@/lib/day/attendance/store/desk"
 import { enterAttendance, voidEntries } from "@/lib/day/attendance/store/enter"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { saveRotaShiftInput } from "@/lib/session/shifts/schema"
+import { addHolder } from "@/lib/session/shifts/store/holders"
+import { saveShift, sendRota } from "@/lib/session/shifts/store/shifts"
+import { unlistedId } from "@/lib/session/tasks/schema/choices"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { conference, FRIDAY, THURSDAY } from "@/tests/store/core/guest-list/conference"
+import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
@@ -124,4 +132,76 @@ test("a walk-in gets a free chair, and somebody who had declined gets one beside
   expect(new Set(Object.values(seats).filter(Boolean)).size).toBe(4)
   expect(seats["Bo Orr"].split(",")[0]).toBe(seats["Al Orr"].split(",")[0])
   expect(lines.find(({ name }) => name === "Al Orr").partnerId).toBe(await idOf("Bo Orr"))
+})
+
+async function staffedDesk() {
+  const desk = await frontDesk()
+  const { actor, eventId } = desk
+  const time = vi.spyOn(clock, "now").mockReturnValue(MORNING)
+  onTestFinished(() => vi.restoreAllMocks())
+  const hours = { eventId, post: "Front desk", needed: 1, from: `${THURSDAY}T09:00`, to: `${THURSDAY}T12:00` }
+  const save = (more, user = actor) => saveShift(user, saveRotaShiftInput.parse({ ...hours, ...more }), NOW)
+  const [shiftId] = accepted(await save({})).ids
+  accepted(
+    await addHolder(actor, { eventId, shiftId, personId: unlistedId("new", "Uma Vale"), fromShiftId: null }, NOW),
+  )
+  accepted(await sendRota(actor, { eventId }, NOW))
+  const link = await desk.linkOf("Uma Vale")
+  const call = (handler, search = "", init = {}) =>
+    handler(new Request(`http://localhost/p/${link}/desk${search}`, init), { params: Promise.resolve({ link }) })
+  return {
+    ...desk,
+    time,
+    save,
+    async setOpen(opensDesk) {
+      const { revision } = await db().dutyShift.findFirstOrThrow()
+      accepted(await save({ shiftId, revision, opensDesk }))
+    },
+    read: async (handler, search) => (await call(handler, search)).text(),
+    async post(name) {
+      const body = new URLSearchParams({ id: await desk.idOf(name), isHere: "true" })
+      return (await call(postToDesk, "", { method: "POST", body })).status === 303
+    },
+  }
+}
+
+test("a helper's link opens the desk only during a shift that the organiser has chosen for it", async () => {
+  const { read, post, setOpen, time, whoCame } = await staffedDesk()
+  const isOpen = async () => [(await read(helperDesk, "?q=young")).includes("Ann Young"), await post("Ann Young")]
+  expect(await read(ownSheet)).not.toContain('/desk"')
+  expect(await isOpen()).toEqual([false, false])
+  await setOpen(true)
+  expect(await read(ownSheet)).toContain('/desk"')
+  expect(await read(helperDesk)).not.toContain("Ann Young")
+  expect(await isOpen()).toEqual([true, true])
+  expect(await post("Eve Hill")).toBe(false)
+  expect(await whoCame()).toEqual({ "Ann Young": "Thu 14 Jan" })
+  expect(await db().auditEntry.findMany({ where: { action: "desk.check_in" } })).toMatchObject([
+    { actorName: "Uma Vale" },
+  ])
+  for (const hour of ["07:59", "13:00"]) {
+    time.mockReturnValue(new Date(`${THURSDAY}T${hour}:00Z`))
+    expect(await isOpen()).toEqual([false, false])
+  }
+  time.mockReturnValue(MORNING)
+  await setOpen(false)
+  expect(await isOpen()).toEqual([false, false])
+})
+
+test("whoever plans shifts but not the check-in cannot give a shift the desk", async () => {
+  const { eventId, save } = await staffedDesk()
+  const clerk = await makeUser("clerk", "CLERK", { eventId })
+  await db().eventMember.updateMany({ where: { userId: clerk.id }, data: { areas: ["tasks"] } })
+  accepted(await save({}, clerk))
+  expect(await save({ opensDesk: true }, clerk)).toMatchObject({ refusal: { code: "not_allowed" } })
+})
+
+test("a helper who is not on the list is found at the desk, and has a badge", async () => {
+  const { actor, eventId, idOf, lines, checkIn } = await staffedDesk()
+  accepted(await checkIn("Uma Vale"))
+  expect(findAtDesk(await lines(), "uma")).toMatchObject([
+    { days: "Helper", sessions: ["Front desk"], cameAt: "09:40" },
+  ])
+  const person = await idOf("Uma Vale")
+  accepted(await printBadges(actor, eventId, { person, order: "name" }, { now: MORNING, locale: "en" }))
 })

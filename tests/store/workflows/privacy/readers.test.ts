@@ -79,6 +79,7 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
     "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
   "app/(office)/events/[eventId]/desk/page.tsx":
     "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
+  "GET /p/[link]/desk": "only during a shift at an ordinary event; its readers are tried in tests/store/day/attendance",
   "GET /p/[link]/reply": "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
   "GET /r/[key]": "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
   "GET /r/[key]/[token]": "only of an ordinary event; its readers are tried in tests/store/core/guest-list",

@@ -18,8 +18,8 @@ import { DeskRow } from "./desk-row"
 const SHOWN = 100
 const VIEWS = {
   all: () => true,
-  awaited: isAwaited,
-  came: ({ cameAt }: DeskLine) => cameAt !== "",
+  awaited: (line: DeskLine) => !line.isHelper && isAwaited(line),
+  came: ({ cameAt, isHelper }: DeskLine) => !isHelper && cameAt !== "",
 } as const
 type View = keyof typeof VIEWS
 

@@ -13,6 +13,8 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { mayOpenDesk } from "@/lib/session/shifts/policy"
+import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { DeskList } from "./desk-list"
 
 export async function generateMetadata() {
@@ -31,8 +33,9 @@ export default async function DeskPage({ params, searchParams }: Props) {
   ])
   const now = clock.now()
   const { event, membership, day, days, lines } = (await deskFor(actor, eventId, query.day, now, locale)) ?? notFound()
-  const came = lines.filter(({ cameAt }) => cameAt !== "").length
-  const awaited = lines.filter(isAwaited).length
+  const attendees = lines.filter(({ isHelper }) => !isHelper)
+  const came = attendees.filter(({ cameAt }) => cameAt !== "").length
+  const awaited = attendees.filter(isAwaited).length
   return (
     <>
       <KeepFresh seconds={20} />
@@ -40,9 +43,14 @@ export default async function DeskPage({ params, searchParams }: Props) {
         title={t("title")}
         lead={t("lead", { day: dayText(day, locale), came, awaited })}
         actions={
-          came > 0 && mayEditArea(actor, membership, "people") ? (
-            <LinkButton href={`/events/${eventId}/people?only=came:${day}`}>{t("whoCame")}</LinkButton>
-          ) : null
+          <>
+            {mayPlanTasks(actor, membership) && mayOpenDesk(actor, { event, membership }) ? (
+              <LinkButton href={`/events/${eventId}/shifts`}>{t("toHelpers")}</LinkButton>
+            ) : null}
+            {came > 0 && mayEditArea(actor, membership, "people") ? (
+              <LinkButton href={`/events/${eventId}/people?only=came:${day}`}>{t("whoCame")}</LinkButton>
+            ) : null}
+          </>
         }
       />
       {days.length > 1 ? (

@@ -5,7 +5,7 @@ import { type ReactElement, useState } from "react"
 import { ActionButton, ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
@@ -90,6 +90,7 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
     revision: edited?.revision,
     from: `${day}T${from}`,
     to: `${endsNextDay ? dayAfter(day, 1) : day}T${to}`,
+    ...(!page.mayOpenDesk && { opensDesk: edited?.opensDesk }),
     splitMinutes: split ? Number(split) * 60 : null,
   }
   return (
@@ -104,6 +105,9 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
         defaultValue={shift?.post}
       />
       <Suggestions id="rota-posts" texts={facts.shifts.map(({ post }) => post)} />
+      {page.mayOpenDesk ? (
+        <CheckField name="opensDesk" label={t("opensDesk")} defaultChecked={shift?.opensDesk} />
+      ) : null}
       {meetings.length > 0 ? (
         <SelectField
           name="meetingId"
