@@ -8,10 +8,20 @@ import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/pr
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
 import { loadPublishedToDo } from "@/lib/session/tasks/queries/own-sheet"
+import type { taskPaperInput } from "@/lib/session/tasks/schema"
+import { printTasks } from "@/lib/session/tasks/store/papers"
+import { loadTimedDuties } from "../queries/duties"
 import { holderIdsOf, loadRota } from "../queries/rota"
 import { hasHolder } from "../rules/conflicts"
 import { pagePerTable, rotaTables, sheetBlocks } from "../rules/papers"
 import type { shiftPaperInput } from "../schema"
+
+/** `printTasks`, with people's shifts and the meetings that they staff in their notebooks. */
+export const printTasksWithDuties = (
+  actor: UserActor,
+  input: z.output<typeof taskPaperInput>,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> => printTasks(actor, input, when, loadTimedDuties)
 
 /** The rota for the wall, or a sheet for each person who has a shift. Refusals: no_such_event, nothing_to_print. */
 export async function printShifts(

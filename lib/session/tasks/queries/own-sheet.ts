@@ -3,7 +3,7 @@ import { closedOf } from "@/lib/core/events/queries/closed"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { senderAddress } from "@/lib/platform/mail"
-import type { TaskState } from "../rules/announced"
+import type { PublishedTask, TaskState } from "../rules/announced"
 import { hasNewDeadline } from "../rules/news"
 import { soonestFirst } from "../rules/order"
 import { mayTakeBack, worksOn } from "../rules/task"
@@ -11,12 +11,11 @@ import type { TaskDto } from "../schema"
 import { loadTaskStates } from "./fact-source"
 import { STILL_TO_DO, taskPageData, taskRecords } from "./tasks"
 
-export type SheetTask = TaskDto &
-  Pick<TaskState, "meetingStart" | "room"> & {
-    readonly isOwn: boolean
-    readonly isMoved: boolean
-    readonly mayReopen: boolean
-  }
+export type SheetTask = PublishedTask & {
+  readonly isOwn: boolean
+  readonly isMoved: boolean
+  readonly mayReopen: boolean
+}
 
 /** The tasks on the sheet of a personal link. Those that its holder owns come first. */
 export async function loadOwnSheet({ eventId, participationId, name }: DelegateActor): Promise<SheetTask[]> {
@@ -50,14 +49,21 @@ export async function loadOwnSheet({ eventId, participationId, name }: DelegateA
 }
 
 /** What is still to do in an event, with the times that its owners are told, soonest first. Callers check permissions. */
-export async function loadPublishedToDo(eventId: string): Promise<TaskDto[]> {
+export async function loadPublishedToDo(eventId: string): Promise<PublishedTask[]> {
   const [{ tasks, calledOff }, states] = await Promise.all([taskPageData(eventId), loadTaskStates(db(), eventId)])
   return soonestFirst(
     [...tasks, ...calledOff].flatMap((task) => {
       const state = states.get(task.id)
       if (!state || state.isOver || state.calledOff || state.awaitsVersion || task.isMoot) return []
       const meetingTitle = task.meetingTitle && (state.meetingTitle ?? task.meetingTitle)
-      return { ...task, startsAt: state.startsAt, dueAt: state.dueAt, meetingTitle }
+      return {
+        ...task,
+        startsAt: state.startsAt,
+        dueAt: state.dueAt,
+        meetingTitle,
+        meetingStart: state.meetingStart,
+        room: state.room,
+      }
     }),
   )
 }

@@ -1,5 +1,5 @@
 import type { Worded } from "@/lib/kernel/worded"
-import type { TaskRecord } from "../schema"
+import type { TaskDto, TaskRecord } from "../schema"
 import { type Announcement, NOTHING_ANNOUNCED } from "../schema/announcement"
 import { isOverdue } from "./key-tasks"
 import { announcedOccasion, occasionColumns } from "./occasion"
@@ -36,6 +36,9 @@ export type TaskState = TaskRecord & {
   readonly announcedRoom: string
   readonly announcedHelperIds: readonly string[]
 }
+
+/** A task with the published start and room of its meeting. */
+export type PublishedTask = TaskDto & Pick<TaskState, "meetingStart" | "room">
 
 /** The part of a stored announcement that applies to the task's present owner, assignment and leading official. */
 export function presentAnnouncement(task: TaskRecord, stored: Announcement): Announcement {

@@ -4,11 +4,12 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { officialDateAndClock } from "@/lib/kernel/official/dates"
-import { dayLabel, timeLabel, type Zone } from "@/lib/kernel/zoned"
+import { dayAndTime, dayLabel, timeLabel, type Zone } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportTable } from "@/lib/session/documents/schema/report"
 import type { TaskDto } from "../schema"
 import { TASK_STAGES } from "../schema/choices"
+import type { PublishedTask } from "./announced"
 import { dueText } from "./task"
 
 /** A workbook keeps its deadlines in the form in which they are read in again. */
@@ -79,42 +80,77 @@ export const assignmentBlocks = (tasks: readonly TaskDto[], words: Words): Repor
     ],
   )
 
-/** 写在本上: for each person what they own or help with, day by day, with boxes to tick. `cardLines`: the moves of cards, by task. */
-export function notebookBlocks(
-  tasks: readonly TaskDto[],
-  people: readonly { id: string; name: string; groupName: string }[],
-  cardLines: ReadonlyMap<string, readonly string[]>,
+/** Work between two instants that is no task, such as a shift. `ids`: the participations that do it. */
+export type TimedDuty = {
+  readonly ids: readonly string[]
+  readonly from: Date
+  readonly to: Date
+  readonly lines: readonly string[]
+}
+/** What the notebooks hold. `cardLines`: the moves of cards, by task. */
+type NotebookWork = {
+  readonly tasks: readonly PublishedTask[]
+  readonly duties: readonly TimedDuty[]
+  readonly cardLines: ReadonlyMap<string, readonly string[]>
+}
+/** `times`: none, a deadline, or a start and an end. `steps` get a row each. */
+type NotebookEntry = Readonly<Record<"lines" | "steps", readonly string[]>> & { readonly times: readonly Date[] }
+
+/** One person's tasks and duties, earliest first. */
+function listEntries(
+  id: string,
+  { tasks, duties, cardLines }: NotebookWork,
   { t, locale, zone }: Words,
+): NotebookEntry[] {
+  const ofTasks = tasks
+    .filter(({ ownerId, helperIds }) => [ownerId, ...helperIds].includes(id))
+    .map((task) => ({
+      times: [task.startsAt, task.dueAt].filter((at) => at !== null).map((at) => new Date(at)),
+      lines: [
+        (task.ownerId === id ? "" : `${t("sheet.helper")} · `) + titleOf(task),
+        task.meetingStart ? dayAndTime(task.meetingStart, zone, locale) : "",
+        task.room,
+        task.standard,
+      ],
+      steps: cardLines.get(task.id) ?? [],
+    }))
+  const ofDuties = duties
+    .filter(({ ids }) => ids.includes(id))
+    .map(({ from, to, lines }) => ({ times: [from, to], lines, steps: [] }))
+  const startOf = ({ times: [start] }: NotebookEntry): number => start?.getTime() ?? Number.MAX_SAFE_INTEGER
+  return [...ofTasks, ...ofDuties].sort((a, b) => startOf(a) - startOf(b))
+}
+
+/** 写在本上: for each person all that they have to do, day by day, with boxes to tick. */
+export function notebookBlocks(
+  people: readonly { id: string; name: string; unit: string }[],
+  work: NotebookWork,
+  words: Words,
 ): ReportBlock[] {
-  const books = people.map((person) => ({
-    person,
-    own: tasks.filter(
-      ({ status, ownerId, helperIds }) => status !== "DONE" && [ownerId, ...helperIds].includes(person.id),
-    ),
-  }))
-  return books
+  const { t, locale, zone } = words
+  return people
+    .map((person) => ({ person, own: listEntries(person.id, work, words) }))
     .filter(({ own }) => own.length > 0)
     .flatMap(({ person, own }, at): ReportBlock[] => [
-      { kind: at === 0 ? "heading" : "page", text: `${person.name} ${person.groupName}` },
-      ...[...groupedBy(own, ({ dueAt }) => (dueAt ? dayLabel(new Date(dueAt), zone, locale) : t("noDue")))].map(
+      { kind: at === 0 ? "heading" : "page", text: `${person.name} ${person.unit}` },
+      ...[...groupedBy(own, ({ times: [start] }) => (start ? dayLabel(start, zone, locale) : t("noDue")))].map(
         ([day, ofDay]) =>
           reportTable(
             "",
             [
               ["", 1.4],
-              ["", 3],
-              [day, 16],
+              ["", 3.6],
+              [day, 15.4],
               [t("result"), 6, "byHand"],
             ],
-            ofDay.flatMap((task) => [
+            ofDay.flatMap(({ times, lines, steps }) => [
               [
                 "□",
-                task.dueAt ? timeLabel(new Date(task.dueAt), zone, locale) : "",
-                (task.ownerId === person.id ? "" : `${t("sheet.helper")} · `) +
-                  [titleOf(task), task.standard].filter(Boolean).join("\n"),
+                times.map((time) => timeLabel(time, zone, locale)).join("–\n"),
+                lines.filter(Boolean).join("\n"),
                 "",
               ],
-              ...(cardLines.get(task.id) ?? []).map((line) => ["", "", line, ""]),
+              ...steps.map((step) => ["", "", step, ""]),
             ]),
           ),
       ),

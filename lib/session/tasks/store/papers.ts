@@ -14,9 +14,10 @@ import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/r
 import { type CardList, loadCardLists } from "../queries/card-list"
 import { listCardLines } from "../queries/card-news"
 import { loadPublishedToDo } from "../queries/own-sheet"
+import { staffChoices } from "../queries/staff"
 import { tasksFor } from "../queries/tasks"
 import { taskTemplates } from "../queries/templates"
-import { assignmentBlocks, breakdownBlocks, notebookBlocks } from "../rules/papers"
+import { assignmentBlocks, breakdownBlocks, notebookBlocks, type TimedDuty } from "../rules/papers"
 import { peopleOfTask } from "../rules/task"
 import { TEMPLATE_COLUMNS, templateWords } from "../rules/template-table"
 import type { TaskDto, taskPaperInput } from "../schema"
@@ -31,15 +32,19 @@ async function markPrinted(tasks: readonly TaskDto[]): Promise<void> {
   })
 }
 
-/** The papers of tasks, and a template as a workbook to edit. Refusals: no_such_event, nothing_to_print. */
+/**
+ * The papers of tasks, and a template as a workbook to edit. `loadDuties`: what notebooks hold beside tasks.
+ * Refusals: no_such_event, nothing_to_print.
+ */
 export async function printTasks(
   actor: UserActor,
   { eventId, paper, of, format }: z.output<typeof taskPaperInput>,
   when: PrintMoment,
+  loadDuties?: (eventId: string, when: PrintMoment) => Promise<TimedDuty[]>,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await tasksFor(actor, eventId)
   if (!found) return refuse({ code: "no_such_event" })
-  const { event, tasks, staff } = found
+  const { event, tasks } = found
   if (paper === "template") {
     const template = (await taskTemplates(eventId)).get(of)
     if (!template) return refuse({ code: "nothing_to_print" })
@@ -70,16 +75,19 @@ export async function printTasks(
     isWorkbook: format === "xlsx",
   }
   const cards = paper === "notebook" ? await loadCardLists(eventId, tasks) : new Map<string, CardList>()
+  const duties = (paper === "notebook" && (await loadDuties?.(eventId, when))) || []
+  const people = [...new Set([...tasks.flatMap(peopleOfTask), ...duties.flatMap(({ ids }) => ids)])]
   const layout =
     paper === "notebook"
       ? ({
           size: "a5",
           blocks: notebookBlocks(
-            await loadPublishedToDo(eventId),
-            staff
-              .filter(({ id }) => of === "" || id === of)
-              .map(({ id, name, unit }) => ({ id, name, groupName: unit })),
-            new Map(Array.from(cards, ([id, list]) => [id, listCardLines(list, when.locale)])),
+            (await staffChoices(eventId, people)).leaders.filter(({ id }) => of === "" || id === of),
+            {
+              tasks: await loadPublishedToDo(eventId),
+              duties,
+              cardLines: new Map(Array.from(cards, ([id, list]) => [id, listCardLines(list, when.locale)])),
+            },
             words,
           ),
         } as const)
@@ -92,7 +100,7 @@ export async function printTasks(
   const printed = await handOutReport(
     actor,
     event,
-    { report, format: paper === "breakdown" ? format : "pdf", people: [...new Set(tasks.flatMap(peopleOfTask))] },
+    { report, format: paper === "breakdown" ? format : "pdf", people },
     when,
   )
   if (printed.ok) await markPrinted(tasks.filter(({ id, ownerId }) => cards.has(id) && [ownerId, ""].includes(of)))

@@ -3,7 +3,8 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { db } from "@/lib/platform/db"
 import { shiftPaperInput } from "@/lib/session/shifts/schema"
 import { archivePart } from "@/lib/session/shifts/store/archive"
-import { printShifts } from "@/lib/session/shifts/store/papers"
+import { printShifts, printTasksWithDuties } from "@/lib/session/shifts/store/papers"
+import { taskPaperInput } from "@/lib/session/tasks/schema"
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
 import { addPerson, at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -64,6 +65,27 @@ test("each person has a page with their own shifts in order, their open tasks an
   expect(second).toMatch(/^白露.*周主任6621000.*签到大厅安宁/)
   expect(second).not.toMatch(/引导|领取胸牌/)
   expect(await pagesOf({ paper: "people", of: an })).toEqual([expect.stringContaining("领取胸牌")])
+})
+
+test("a notebook holds the shifts of a rota that has been sent, and the time and room of a task's meeting", async () => {
+  const { eventId, organiser, debate } = session
+  const task = { eventId, kind: "OTHER", title: "摆茶水", ownerId: an, meetingId: debate }
+  await db().task.create({ data: { ...task, dueAt: at("2027-01-13", "13:00") } })
+  const notebooks = async (): Promise<string> => {
+    const input = taskPaperInput.parse({ eventId, paper: "notebook" })
+    const { bytes } = accepted(await printTasksWithDuties(organiser, input, when))
+    const pages = await textOf(new Uint8Array(bytes))
+    return pages.map(({ boxes }) => boxes.map(({ text }) => text.replace(/\s/g, "")).join("")).join("|")
+  }
+  await db().rota.deleteMany({ where: { eventId } })
+  expect(await notebooks()).not.toContain("钥匙在门卫处")
+  await db().rota.create({ data: { eventId, sentAt: NOW } })
+  const pages = await notebooks()
+  expect(pages).toMatch(
+    /安宁[^|]*7:30–10:00班次：签到大厅钥匙在门卫处[^|]*摆茶水代表团审议1月13日[^|]*14:30[^|]*第四会议室[^|]*班次：引导东门[^|]*领取胸牌/,
+  )
+  expect(pages).toMatch(/白露[^|]*班次：签到大厅/)
+  expect(pages).not.toContain("递话筒")
 })
 
 test("outsiders and door staff get nothing, and nothing is printed or archived where there are no shifts", async () => {

@@ -1,6 +1,6 @@
 import { runAside } from "@/lib/platform/aside"
+import { printTasksWithDuties } from "@/lib/session/shifts/store/papers"
 import { taskPaperInput } from "@/lib/session/tasks/schema"
-import { printTasks } from "@/lib/session/tasks/store/papers"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(taskPaperInput, runAside("lib/session/tasks/store/papers", { printTasks }))
+export const GET = paperRoute(taskPaperInput, runAside("lib/session/shifts/store/papers", { printTasksWithDuties }))
