@@ -62,15 +62,20 @@ export async function NoticePanel({ meetingId, untold }: Props) {
     currentLocale(),
   ])
   const { event, meeting, mayRun } = small
-  const { state, texts, checkerName, room } = pageData
+  const { state, texts, checkerName, room, hasOldNames } = pageData
   if (meeting.cancelledAt && state === "unsent") return null
   const count = texts.reduce((sum, { names }) => sum + names.length, 0)
   const { phase } = await stateOfMeeting(meetingId)
   const isOver = phase === "closed" || (meeting.endsAt !== null && meeting.endsAt <= clock.now())
-  const maySend = mayRun && !isOver && !room && (state === "changed" || (state === "unsent" && count > 0))
+  const maySend =
+    mayRun && !isOver && !room && (state === "changed" || hasOldNames || (state === "unsent" && count > 0))
   const isUnreached = (await eventsWithUnreached([event.id], clock.now())).has(event.id)
   const waiting = untold.matters.find(({ open }) => open.some(({ news }) => news?.opening))
-  const label = checkerName ? t("sendToChecker", { name: checkerName }) : count > 0 ? t("send", { count }) : t("apply")
+  const label = checkerName
+    ? t("sendToChecker", { name: checkerName })
+    : count > 0 && !hasOldNames
+      ? t("send", { count })
+      : t("apply")
   return (
     <Panel
       padded
@@ -98,6 +103,7 @@ export async function NoticePanel({ meetingId, untold }: Props) {
     >
       <div className="grid grid-cols-1 gap-3">
         {pageData.returned ? <Callout tone="seal" title={t("returned", pageData.returned)} /> : null}
+        {hasOldNames && maySend ? <Callout title={t("oldNames")} /> : null}
         {room ? <Callout tone="amber" title={t(`room.${room}`)} /> : null}
         {pageData.unseated.length > 0 && !meeting.cancelledAt ? (
           <Callout tone="amber" title={t("unseated", { names: listed(pageData.unseated, locale) })} />

@@ -17,6 +17,7 @@ import { changesFormat, entriesFormat } from "../schema/itinerary"
 import { publishedDetails } from "./feeds/details"
 import { MASTHEAD_STATE } from "./masthead"
 import { withNewcomers } from "./newcomers"
+import { withoutRenamedRooms } from "./renamed-rooms"
 import { planAsPublished, storedPlan } from "./stored-plan"
 
 export type OwnPart = {
@@ -199,7 +200,8 @@ export async function changesSince(delegate: DelegateActor, part: OwnPart, seenV
     .filter((change) => change.code === "speech_changed")
     .filter(({ meetingId }, at, shown) => shown.findLastIndex((other) => other.meetingId === meetingId) === at)
   const planned = before ? diffItineraries(entriesFormat.open(before.entries), part.entries) : []
-  return [...(await asLastKnown(participationId, planned)), ...speeches, ...remarks]
+  const moved = await withoutRenamedRooms(planned, eventId, [baseline, part.version.number])
+  return [...(await asLastKnown(participationId, moved)), ...speeches, ...remarks]
 }
 
 /** A meeting that was taken from somebody is named as they had it last, as their message names it, also if it had moved meanwhile. */

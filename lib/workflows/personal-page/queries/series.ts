@@ -3,6 +3,7 @@ import { limitsOf, type OpenedLink, placesOfLink } from "@/lib/core/directory/qu
 import { Prisma } from "@/lib/generated/prisma/client"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, PREPARED } from "@/lib/platform/db"
+import { withoutRenamedRooms } from "@/lib/session/itineraries/queries/renamed-rooms"
 import { diffItineraries } from "@/lib/session/itineraries/rules/diff"
 import type { Change, ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
@@ -50,7 +51,12 @@ export type OwnDate = {
   readonly changes: readonly Change[]
 }
 
-type Row = Omit<OwnDate, "entry" | "changes"> & { id: string; entries: unknown; seenEntries: unknown }
+type Row = Omit<OwnDate, "entry" | "changes"> & {
+  id: string
+  entries: unknown
+  seenEntries: unknown
+  seenVersion: number
+}
 
 /**
  * The published dates that the home of this link only lists, earliest first. A date whose news is more than a difference of two
@@ -60,7 +66,7 @@ type Row = Omit<OwnDate, "entry" | "changes"> & { id: string; entries: unknown; 
 export async function loadLaterDates(link: OpenedLink, now: Date): Promise<OwnDate[]> {
   const rows = await db().$queryRaw<Row[]>`
     ${PREPARED} ${withLaterDates(Prisma.sql`${link.personId}`, now)}
-    SELECT later_date.id, "eventId", "seriesId", zone, later_date.number AS version, entries, (
+    SELECT later_date.id, "eventId", "seriesId", zone, later_date.number AS version, seen.number AS "seenVersion", entries, (
       SELECT i.entries FROM "Itinerary" i JOIN "PlanVersion" v ON v.id = i."versionId"
       WHERE i."participationId" = later_date.id AND v.number = seen.number AND v.number < later_date.number AND NOT EXISTS (
         SELECT FROM "Itinerary" since JOIN "PlanVersion" newer ON newer.id = since."versionId"
@@ -74,13 +80,14 @@ export async function loadLaterDates(link: OpenedLink, now: Date): Promise<OwnDa
     select: { id: true },
   })
   const openedIds = new Set(opened.map(({ id }) => id))
-  return rows
-    .filter(({ id }) => openedIds.has(id))
-    .flatMap(({ id: _, entries: stored, seenEntries, ...date }) => {
-      const entries = entriesFormat.open(stored)
-      const changes = seenEntries === null ? [] : diffItineraries(entriesFormat.open(seenEntries), entries)
-      return entries
-        .filter(({ removed }) => !removed || changes.length > 0)
-        .map((entry) => ({ ...date, entry, changes }))
-    })
+  const dates: OwnDate[] = []
+  for (const { id, entries: stored, seenEntries, seenVersion, ...date } of rows) {
+    if (!openedIds.has(id)) continue
+    const entries = entriesFormat.open(stored)
+    const differences = seenEntries === null ? [] : diffItineraries(entriesFormat.open(seenEntries), entries)
+    const changes = await withoutRenamedRooms(differences, date.eventId, [seenVersion, date.version])
+    const shown = entries.filter(({ removed }) => !removed || changes.length > 0)
+    dates.push(...shown.map((entry) => ({ ...date, entry, changes })))
+  }
+  return dates
 }

@@ -1,5 +1,5 @@
 import type { Translator } from "next-intl"
-import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
+import { joinedRoom, roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { listed, numbered, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { isInChina } from "@/lib/kernel/office-profile"
@@ -36,6 +36,8 @@ export type NoticeSender = {
   contactName: string
   contactPhone: string
   arriveEarlyMinutes: number
+  /** What `isBeyondOpening` follows the text, which therefore leaves new requirements out. */
+  listsChanges?: boolean
   /** The later dates of its series. */
   later?: LaterDates
   /** Names the meeting's files: all of them, or those of these readers. */
@@ -124,12 +126,15 @@ export function hasSameHours(before: PlanSnapshot, after: PlanSnapshot, readerId
   return was?.startsAt === is?.startsAt && was?.endsAt === is?.endsAt
 }
 
+/** Equal for two plans in which the reader attends at the same place, whatever it is called. */
+const placeKey = (plan: PlanSnapshot, readerId: string): string | undefined =>
+  isRemoteIn(plan, plan.meetings[0], readerId) ? "online" : plan.meetings.map(roomsKey)[0]
+
 /** The sentence that says what has become of the time and the place that people know from `before`. */
 function changedOpening(
   before: PlanSnapshot,
-  { title, joinUrl }: SnapshotMeeting,
-  from: Date,
-  place: string,
+  after: PlanSnapshot,
+  { title, from, place }: { readonly title: string; readonly from: Date; readonly place: string },
   wording: Wording,
   readerId: string,
 ): string {
@@ -137,7 +142,8 @@ function changedOpening(
   const [old] = before.meetings
   const was = new Date((findOwnCall(before, readerId) ?? old)?.startsAt ?? from)
   const isMoved = was.getTime() !== from.getTime()
-  const isElsewhere = ((old && placeFor(before, old, wording.t, readerId)) || wording.t("meeting.placeOpen")) !== place
+  const isElsewhere = placeKey(before, readerId) !== placeKey(after, readerId)
+  const joinUrl = after.meetings[0]?.joinUrl
   const inPlace = joinUrl && joinUrl !== old?.joinUrl ? "link" : "other"
   const what = isMoved ? (isElsewhere ? "both" : "time") : isElsewhere ? "place" : inPlace
   const times = { was: whenWords(was, zone, wording), time: whenWords(from, zone, wording, was) }
@@ -210,7 +216,7 @@ export function meetingNoticeWords(
     ...new Set(called),
     ownCall && occasion !== "invited" ? t("meeting.ownItems", { items: ownCall.titles }) : "",
     ...((occasion === "invited" && sender.fileLines?.(plan, locale, ownCall && [readerId])) || []),
-    meeting.note,
+    sender.listsChanges && occasion === "changed" && before?.meetings[0]?.note !== meeting.note ? "" : meeting.note,
     !ownCall && !isRemote && sender.arriveEarlyMinutes > 0 && !namesArrival(meeting.note)
       ? t("meeting.early", { minutes: sender.arriveEarlyMinutes })
       : "",
@@ -224,7 +230,7 @@ export function meetingNoticeWords(
   const kind = wordedAs === "changed" && isAsBefore && hasOnlyNewAgenda(old, meeting) ? "agenda" : wordedAs
   const lines = [
     kind === "changed"
-      ? changedOpening(before ?? after, { ...meeting, title: part }, from, place, wording, readerId)
+      ? changedOpening(before ?? after, after, { title: part, from, place }, wording, readerId)
       : ownCall && kind === "invited"
         ? t("meeting.called", {
             title: meeting.title,

@@ -25,7 +25,7 @@ import {
   type NoticeOccasion,
   occasionsOf,
 } from "@/lib/workflows/publishing/rules/meeting-notice"
-import { differsBeyondLeave, differsFrom } from "../rules/unsent"
+import { differsBeyondLeave, differsFrom, hasRenamedRoom } from "../rules/unsent"
 import { assignsSeats, checkerFor, roomObstacle, type SmallMeeting } from "./meeting"
 import { differsFromSent } from "./unsent"
 
@@ -36,6 +36,8 @@ export type Unreached = { id: string; name: string; unit: string; phone: string;
 export type NoticePageData = {
   /** unsent: nothing has gone out yet. changed: something has, and is out of date. */
   state: "unsent" | "changed" | "checking" | "sent"
+  /** Pages and calendars still have an earlier name or address of the room. */
+  hasOldNames: boolean
   /** What goes out next, or what went out last. */
   texts: NoticeText[]
   /** The whole notice as it now stands, to post again before the meeting. "" unless all of it has been sent. */
@@ -165,6 +167,7 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
   const placed = new Set([...(current.seating[0]?.seats ?? []), ...away].map(({ participationId }) => participationId))
   return {
     state,
+    hasOldNames: state === "sent" && last !== null && hasRenamedRoom(last.snapshot, current),
     texts: texts.filter(({ names }) => names.length > 0),
     reminder: whole ? `${whole.title}\n${whole.body}` : "",
     unreached: await unreachedOf(actor, small, after, [...addressees]),

@@ -6,9 +6,8 @@ const byId = <T extends { id: string }>(rows: readonly T[]): Record<string, T> =
   Object.fromEntries(rows.map((row) => [row.id, row]))
 
 /** What a plan says, without the order of its lists: a late change freezes them in another. */
-const contentOf = ({ meetings, people, rooms, seating }: PlanSnapshot) => ({
+const contentOf = ({ meetings, people, seating }: PlanSnapshot) => ({
   people: byId(people),
-  rooms: byId(rooms),
   meetings: meetings.map(({ attend, chair, speak, serve, away = [], ...meeting }) => ({
     ...meeting,
     lists: [attend, chair, speak, serve].map((ids) => [...ids].sort()),
@@ -22,6 +21,11 @@ const isCalledOff = ({ meetings }: PlanSnapshot): boolean => meetings[0]?.cancel
 /** Whether the plan as it stands says anything else than a frozen one. A meeting that stays cancelled has no news. */
 export const differsFrom = (frozen: PlanSnapshot, current: PlanSnapshot): boolean =>
   !(isCalledOff(frozen) && isCalledOff(current)) && !isSame(contentOf(frozen), contentOf(planFormat.freeze(current)))
+
+/** Whether a room that both plans use has another name or address now. That is no move: only pages and calendars follow it. */
+export const hasRenamedRoom = (frozen: PlanSnapshot, current: PlanSnapshot): boolean =>
+  !isCalledOff(current) &&
+  planFormat.freeze(current).rooms.some((room) => frozen.rooms.some((old) => old.id === room.id && !isSame(old, room)))
 
 /** The plan without these attendees, their leave and their seats. */
 const withoutLeave = (plan: PlanSnapshot, awayIds: ReadonlySet<string>): PlanSnapshot => ({

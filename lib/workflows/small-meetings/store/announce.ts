@@ -17,7 +17,7 @@ import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { publish } from "@/lib/workflows/publishing/store/publish"
 import { checkerFor, hasGoneOut, roomObstacle, type SmallMeeting, smallMeetingFor } from "../queries/meeting"
 import { differsFromSent } from "../queries/unsent"
-import { differsFrom } from "../rules/unsent"
+import { differsFrom, hasRenamedRoom } from "../rules/unsent"
 import { finishNoticeTask } from "./key-tasks"
 import { seatAfterLeave } from "./seat-by-rank"
 
@@ -59,7 +59,9 @@ async function announce(
 ): Promise<Outcome<Announced>> {
   const snapshot = await draftPlan(tx, event)
   const last = await latestPublished(tx, event.id)
-  if (last ? !(await differsFromSent(tx, event, last.snapshot, snapshot)) : meeting.cancelledAt) {
+  const isCurrent =
+    last && !hasRenamedRoom(last.snapshot, snapshot) && !(await differsFromSent(tx, event, last.snapshot, snapshot))
+  if (last ? isCurrent : meeting.cancelledAt) {
     await withdrawProposals(tx, event.id)
     return accept(NOBODY_TOLD)
   }

@@ -5,6 +5,9 @@ import { standingAddresses } from "@/lib/core/directory/store/standing-addresses
 import { askLeave } from "@/lib/core/leave/store/request"
 import { db, transaction } from "@/lib/platform/db"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
+import { hasUnsentChange } from "@/lib/workflows/small-meetings/queries/list"
+import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
+import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted } from "@/tests/support/small-office"
 import { statementsOf } from "@/tests/support/statements"
@@ -189,4 +192,22 @@ test("somebody who is taken off a series reads of all the dates that they have l
   const html = await open()
   expect(toDoIn(html)).toContain("Mar 1 – Apr 5 (6 dates)")
   expect(furtherIn(html)).toEqual([])
+})
+
+test("a venue's new name is no move, and only pages and calendars follow it", async () => {
+  const { admin, open, on, send, edit, deliver, invitations } = await weeklyHome()
+  await db().venue.updateMany({ data: { name: "Harbour House" } })
+  await db().event.updateMany({ data: { draftRevision: { increment: 1 } } })
+  const { id, eventId } = await on("2027-03-01")
+  expect.soft(await hasUnsentChange(eventId)).toBe(false)
+  expect
+    .soft(await noticePageData(admin, await smallMeetingFor(admin, id)))
+    .toMatchObject({ state: "sent", hasOldNames: true })
+  accepted(await edit(await on("2027-03-08"), "one", { joinUrl: "https://video.invalid/a" }))
+  expect.soft((await deliver())[0].text).toContain("as planned, with a new link")
+  await send(id)
+  await deliver()
+  expect(invitations.Ann).toContain("Harbour House")
+  expect(textOf(await open())).toContain("Harbour House")
+  expect(textOf(await open())).not.toMatch(/Elm →|was Elm/)
 })
