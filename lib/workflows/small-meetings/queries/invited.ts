@@ -5,7 +5,7 @@ import { visibleEvents } from "@/lib/core/events/queries/list"
 import { nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { resolveUnit } from "@/lib/core/names/rules/unit-names"
-import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/queries/joinable"
+import { joinablePersons, keptBodies, personsNamed, personsReachedAt } from "@/lib/core/people/queries/joinable"
 import { ownPhoneFinder, personsNear } from "@/lib/core/people/queries/near-persons"
 import { loadUnitNames } from "@/lib/core/people/queries/placeholders"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
@@ -17,6 +17,7 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import { takeBareAddresses } from "../rules/bare-addresses"
 import { isRemarkUnread, settleName, settleUnit, settleUnrepresented } from "../rules/settle-name"
 import { AS_NEW, type MeetingForm, MOST_PEOPLE, type WhoFields } from "../schema"
 import type { Invited, Invitee, NameQuestion, PastedName } from "../schema/people"
@@ -80,18 +81,28 @@ async function knownRanks(actor: Actor, personIds: string[], day: string, tx: Tx
   return new Map(longest.map(({ personId, rank }) => [personId, rank]))
 }
 
+/** An address that one person of the directory has stands for that person. */
+async function withKnownNames(tx: Tx, actor: Actor, addresses: readonly PastedName[]): Promise<PastedName[]> {
+  const persons = addresses.length > 0 ? await personsReachedAt(tx, actor, addresses, new Set()) : []
+  return addresses.map((pasted) => {
+    const [only, other] = persons.filter(({ email }) => email.toLowerCase() === pasted.email.toLowerCase())
+    return only && !other ? { ...pasted, name: only.name, email: only.email } : pasted
+  })
+}
+
 /** `listed`: those who come anyway, and are therefore not what a near name means. */
 async function pastedPeople(actor: Actor, who: WhoFields, listed: readonly Invitee[], tx: Tx): Promise<Invited> {
   const paragraph = await invitedByParagraph(tx, actor, who.names)
   if (paragraph) return paragraph
   const unitNames = who.names !== "" ? await loadUnitNames(tx, actor) : []
-  const { names, unread } = await readPastedText(who.names, unitNames)
+  const bare = takeBareAddresses(who.names)
+  const { names, unread } = await readPastedText(bare.rest, unitNames)
   const listedIds = listed.map(({ key }) => key)
   // The body is the group that such words name.
   const units = await unitsByOtherName(tx)
   const knownUnits = [...new Set([...unitNames, ...listed.map(({ unit }) => unit)])]
   const ownPhoneOf = await ownPhoneFinder(tx, actor)
-  const wanted = names
+  const wanted = [...names, ...(await withKnownNames(tx, actor, bare.names))]
     .filter(({ doubt }) => doubt !== "group" || who.bodyId === "")
     .map((pasted) => ({
       ...pasted,

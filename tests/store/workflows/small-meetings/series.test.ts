@@ -13,7 +13,7 @@ import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { currentEventIds } from "@/lib/workflows/personal-page/queries"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
-import { previewInput, reviewCorrectionInput } from "@/lib/workflows/small-meetings/schema"
+import { AS_NEW, previewInput, reviewCorrectionInput } from "@/lib/workflows/small-meetings/schema"
 import { setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
 import { approveNotices } from "@/lib/workflows/small-meetings/store/series-announce"
 import { correctDates } from "@/lib/workflows/small-meetings/store/series-change"
@@ -361,4 +361,26 @@ test("the review names the open tasks of somebody who is removed, and they can b
   const task = await db().task.findUnique({ where: { id }, include: { owner: true } })
   expect(task.owner).toMatchObject({ personId: people.Cy, category: "DEPUTY" })
   expect(await db().participation.count({ where: { id: ownerId, category: "STAFF" } })).toBe(0)
+})
+
+test("bare addresses are invited, as the people who have them or under a name made of them", async () => {
+  const { admin, hold, on, pass } = await weeklyOffice()
+  const names = "len.hart@trustee.example (item 2 only)\nJo Park <jo@example.org>; dee@example.org, <4711@example.org>"
+  const when = { day: "2027-03-01", from: "09:00", to: "10:00", endDay: "", agenda: "Minutes\nBudget" }
+  const { questions, unread } = accepted(await previewMeeting(admin, previewInput.parse({ ...when, names }), pass()))
+  expect([unread, questions.map(({ name, reason }) => `${name} ${reason}`).sort()]).toEqual([
+    [],
+    ["4711 unknown", "Jo Park unknown", "Len Hart unknown"],
+  ])
+  const answers = Object.fromEntries(questions.map(({ key }) => [key, AS_NEW]))
+  accepted(await hold({ ...when, rule: "", personIds: [], names, answers }))
+  const { eventId } = await on("2027-03-01")
+  const invited = await db().person.findMany({ where: { participations: { some: { eventId } } } })
+  expect(invited.map(({ name, email }) => `${name} ${email}`).sort()).toEqual([
+    "4711 4711@example.org",
+    "Dee Dee@example.org",
+    "Jo Park jo@example.org",
+    "Len Hart len.hart@trustee.example",
+  ])
+  expect(await db().meetingScope.count({ where: { agendaItems: { equals: [2] } } })).toBe(1)
 })
