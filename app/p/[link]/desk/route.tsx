@@ -66,11 +66,11 @@ async function deskPage(link: string, request: Request, refused?: string): Promi
       <form action={path} className="flex flex-col gap-2">
         <label>
           {t("desk.search")}
-          {/* biome-ignore lint/a11y/noAutofocus: a hand scanner types into the focused box */}
           <input
             type="search"
             name="q"
             required
+            // biome-ignore lint/a11y/noAutofocus: a hand scanner types into the focused box
             autoFocus
             autoComplete="off"
             maxLength={NAME_LIMIT}
