@@ -6,6 +6,7 @@ import { Prisma, PrismaClient } from "@/lib/generated/prisma/client"
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import { watchPool } from "./database-presence"
 import { breakdownOf, isDeadlock } from "./db-errors"
+import { skipEmptyRelations } from "./empty-relations"
 import { HANGS_AFTER } from "./hangs"
 import { log, reasonOf } from "./log"
 import { queriesInTurn } from "./one-at-a-time"
@@ -43,7 +44,8 @@ function connected(): Shared {
   if (shared.huiwuPrisma?.url !== url) {
     const max = Number(process.env.DATABASE_POOL ?? 10)
     const pool = poolConfig(url, { max, keepAlive: true, connectionTimeoutMillis: CONNECT_TIMEOUT })
-    const adapter = queriesInTurn(patient(new PrismaPg(pool, { statementNameGenerator: nameOfStatement })), (made) => {
+    const driver = new PrismaPg(pool, { statementNameGenerator: nameOfStatement })
+    const adapter = queriesInTurn(skipEmptyRelations(patient(driver)), (made) => {
       watchPool(made)
       if (shared.huiwuPrisma) shared.huiwuPrisma.pool = made
     })
