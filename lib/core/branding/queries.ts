@@ -7,6 +7,7 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { Recent } from "@/lib/kernel/recent"
 import { db, type Tx } from "@/lib/platform/db"
+import { readOncePerPage } from "@/lib/platform/read-once"
 import { inheritBranding } from "./rules/inherit"
 import { type Branding, brandingFields, type OwnBranding } from "./schema"
 
@@ -28,14 +29,18 @@ function ownBranding(row: Stored | undefined): OwnBranding {
   return { ...texts, contactPhone: "", logo }
 }
 
+const readBrandings = readOncePerPage(
+  (tx, eventId: string) => tx.$queryRaw<Stored[]>`
+    SELECT true AS "isOffice", "contactName", ${COLUMNS} FROM "OfficeBranding"
+    UNION ALL SELECT false, '', ${COLUMNS} FROM "EventBranding" WHERE "eventId" = ${eventId}`,
+)
+
 /** What the event and the organisation have each entered. Callers check permissions. */
 export async function loadOwnBrandings(
   event: BrandedEvent | null,
   tx: Tx,
 ): Promise<{ own: OwnBranding; office: OwnBranding; organisation: string }> {
-  const rows = await tx.$queryRaw<Stored[]>`
-    SELECT true AS "isOffice", "contactName", ${COLUMNS} FROM "OfficeBranding"
-    UNION ALL SELECT false, '', ${COLUMNS} FROM "EventBranding" WHERE "eventId" = ${event?.id ?? ""}`
+  const rows = await readBrandings(tx, event?.id ?? "")
   const { name, contactPhone } = await officeSettingsOf(tx)
   const office = { ...ownBranding(rows.find(({ isOffice }) => isOffice)), contactPhone }
   if (!event) return { own: office, office, organisation: name }

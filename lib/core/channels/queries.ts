@@ -8,6 +8,7 @@ import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { mailIsSetUp, mailOfEnvironment } from "@/lib/platform/mail"
+import { readOncePerPage } from "@/lib/platform/read-once"
 import { unseal } from "@/lib/platform/sealed"
 import { offeredChannels, routeOf, shownProxy } from "./rules"
 import { mailWarnings } from "./rules/mail"
@@ -15,9 +16,11 @@ import type { OpenChannels } from "./schema"
 import { channelOrder } from "./schema"
 export const SEALED_AS = "channel-settings"
 
+const readChannels = readOncePerPage((tx) => tx.channel.findMany())
+
 /** All channels with their secrets. `unreadable`: stored under another secret of the installation. Callers check permissions. */
 export async function storedChannels(tx: Tx = db()) {
-  const rows = await tx.channel.findMany()
+  const rows = await readChannels(tx)
   return CHANNEL_KINDS.map((kind) => {
     const {
       sealed = "",
