@@ -5,6 +5,7 @@ import { type ReactElement, type ReactNode, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField } from "@/components/ui/field"
+import { namedOptions } from "@/components/ui/field-group"
 import { Callout, Panel } from "@/components/ui/panel"
 import { textIn } from "@/lib/kernel/worded"
 import type { CorrectionReview } from "@/lib/workflows/editing/store/review-correction"
@@ -74,11 +75,7 @@ export function ReviewDialog({
         {leftTasks.length > 0 ? (
           <SelectField label={own("tasksTo")} value={tasksTo} onChange={(event) => onHeir(event.target.value)}>
             <option value="">{own("tasksStay")}</option>
-            {heirs.map((heir) => (
-              <option key={heir.id} value={heir.id}>
-                {heir.name}
-              </option>
-            ))}
+            {namedOptions(heirs)}
           </SelectField>
         ) : null}
         <Lines title={t("work")} lines={[...work]} />
