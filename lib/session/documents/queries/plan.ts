@@ -66,11 +66,11 @@ async function versionToPrint(
   })
   if (!row?.number) return refuse({ code: "no_such_version" })
   const published = await storedPlan(db(), row)
-  const isNewest =
-    wanted === "latest" ||
-    (await db().planVersion.count({ where: { eventId, status: "PUBLISHED", number: { gt: row.number } } })) === 0
-  // Lists for the doors name those who have registered since.
-  const plan = isNewest && hasGuestList(access.event) ? await withNewcomers(db(), access.event, published) : published
+  const later = { eventId, status: "PUBLISHED", number: { gt: row.number } } as const
+  // Lists for the doors name those who have registered since the newest version.
+  const takesNewcomers =
+    hasGuestList(access.event) && (wanted === "latest" || (await db().planVersion.count({ where: later })) === 0)
+  const plan = takesNewcomers ? await withNewcomers(db(), access.event, published) : published
   return accept({ access, plan: await withoutTakenOff(access.event, plan), version: row.number, release: null })
 }
 
