@@ -48,7 +48,7 @@ export const accountTables = {
     },
     {
       unique: [["tokenHash"]],
-      internal: "tokenHash createdAt revokedAt seenVersion language",
+      internal: "tokenHash createdAt revokedAt seenVersion invitedAt language",
       inFile: `"lastOpenedAt" IS NOT NULL`,
     },
   ),

@@ -59,3 +59,12 @@ export async function replyFormFor(actor: Actor, eventId: string): Promise<FormP
     coming: hosts.filter(({ reply }) => reply === "COMING").length,
   }
 }
+
+/** Those of these people who were sent an invitation to reply. Callers check permissions. */
+export async function loadInvitedIds(tx: Tx, ids: readonly string[]): Promise<Set<string>> {
+  const links = await tx.personalLink.findMany({
+    where: { participationId: { in: [...ids] }, invitedAt: { not: null } },
+    select: { participationId: true },
+  })
+  return new Set(links.map(({ participationId }) => participationId))
+}

@@ -111,6 +111,7 @@ export const invitePeople = (
     })
     const key = `invite:${eventId}:${dayOf(now, event.zone)}:${fingerprint(body)}`
     const { mails, toCall } = await tellPeople(tx, event, { key, to, words }, now)
+    await tx.personalLink.updateMany({ where: { participationId: { in: to } }, data: { invitedAt: now } })
     const subject = { kind: "event", id: eventId, title: event.shortTitle }
     await writeAudit(tx, actor, { eventId, action: "people.invite", subject, after: { people: to.length, mails } })
     return accept({ sent: mails, toCall: toCall.length })

@@ -1,9 +1,11 @@
 import { eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
 import { loadReplies } from "@/lib/core/guest-list/queries/attendees"
+import { loadInvitedIds } from "@/lib/core/guest-list/queries/form"
 import { loadReplyForm } from "@/lib/core/guest-list/queries/questions"
 import { loadWaitedFor } from "@/lib/core/guest-list/queries/waited-for"
 import { takesAnswers } from "@/lib/core/guest-list/rules/form"
 import { dayText } from "@/lib/core/guest-list/rules/words"
+import { replyDeadlineIn } from "@/lib/core/meetings/rules/note-times"
 import { loadNameRequests, type NameRequests } from "@/lib/core/notices/queries/name-requests"
 import type { MailWords } from "@/lib/core/notices/rules/compose"
 import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
@@ -52,6 +54,7 @@ export async function loadSessionOpenings(
   const replies = await loadReplies(reading.tx, event, ids)
   const waitedFor = hasGuestList(event) ? await loadWaitedFor(reading.tx, event.id) : null
   const form = hasGuestList(event) ? await loadReplyForm(reading.tx, event.id) : null
+  const invitedIds = hasGuestList(event) ? await loadInvitedIds(reading.tx, ids) : null
   const lastDay = form && takesAnswers(form, event, now) ? form.lastDay : ""
   const opening = openingOf(plan, now)
   const atOpening = expectedAt(opening)
@@ -104,7 +107,8 @@ export async function loadSessionOpenings(
       ]
       const lines = [...(firstLines?.linesOf(id, locale) ?? []), ...asks]
       const mail = (): MailWords => {
-        const words = invitationWords({ event, title: plan.event.title, branding }, { comes, body }, t)
+        const reader = { comes, wasInvited: invitedIds?.has(id) ?? false, body }
+        const words = invitationWords({ event, title: plan.event.title, branding }, reader, t)
         // A unit reads the seats of all its places, which no one schedule has.
         if (unitIds.has(id)) return words
         return {
@@ -157,12 +161,19 @@ export async function loadMeetingOpenings(
   const sender = await noticeSenderOf(tx, event)
   const { firstLines, requestTo } = await loadOwnParts(reading, invitedIds)
   const seriesLinesOf = await loadSeriesLines(tx, event)
+  const statesDeadline = replyDeadlineIn(meeting?.note ?? "", event.startsOn) !== ""
   return (id, { occasion, before, isUncertain }, locale) => {
     const t = wordsFor(locale, "notices")
     const reader = plan.people.find((person) => person.id === id)
     const later = seriesLinesOf(locale, reader && !reader.forUnit ? reader.personId : undefined)
     const wordsOf = (wordedAs: NoticeOccasion, readerId?: string): { title: string; body: string } =>
-      meetingNoticeWords(wordedAs, { before, after: plan }, { ...sender, later }, { locale, t }, readerId)
+      meetingNoticeWords(
+        wordedAs,
+        { before, after: plan },
+        { ...sender, later, listsChanges: true },
+        { locale, t },
+        readerId,
+      )
     const isFirst = occasion === "invited"
     const wantsAnswer = isFirst || occasion === "changed"
     const common = wordsOf(occasion)
@@ -207,6 +218,8 @@ export async function loadMeetingOpenings(
       wanted,
       details,
       namesAddressees: true,
+      movesOnLeave: occasion === "away" && was !== undefined && !isSameTime,
+      statesDeadline,
     }
   }
 }

@@ -14,18 +14,20 @@ type Inviting = { readonly event: EventHead; readonly title: string; readonly br
 
 /**
  * The subject and the opening of a first mail, the organiser's own or else the usual ones, and the welcome text. The usual subject
- * does not invite somebody who `comes` already. `body`: the notice's own text, which a congress keeps.
+ * does not invite somebody who `comes` already, and nobody who `wasInvited` is invited again. `body`: the notice's own text, which a congress keeps.
  */
 export function invitationWords(
   { event, title, branding }: Inviting,
-  { comes, body }: { readonly comes: boolean; readonly body: string },
+  { comes, wasInvited, body }: { readonly comes: boolean; readonly wasInvited: boolean; readonly body: string },
   t: Translator<"notices">,
 ): { subject: string; body: string } {
   const { invitationSubject, invitationOpening } = event.settings.notices
   const values = { event: title, assembly: assemblyOf(event) }
-  const usual = comes || eventTraits(event).followsCongressRules ? body : t("mail.invitation.opening", values)
+  const invites = !comes && !wasInvited
+  const usual = !invites || eventTraits(event).followsCongressRules ? body : t("mail.invitation.opening", values)
   return {
-    subject: invitationSubject || t(comes ? "mail.invitation.coming" : "mail.invitation.subject", values),
+    subject:
+      (!wasInvited && invitationSubject) || t(invites ? "mail.invitation.subject" : "mail.invitation.coming", values),
     body: paragraphs(invitationOpening || usual, branding.welcome),
   }
 }

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "PersonalLink" ADD COLUMN     "invitedAt" TIMESTAMPTZ(3);
