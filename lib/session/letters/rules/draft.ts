@@ -21,12 +21,13 @@ import { placeIn } from "@/lib/kernel/official/place"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { Zone } from "@/lib/kernel/zoned"
-import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import { timeOf } from "@/lib/kernel/zoned"
 import type { CalendarVersion, EventLine } from "@/lib/session/itineraries/rules/event-lines"
 import { eventLines } from "@/lib/session/itineraries/rules/event-lines"
 import type { LetterContent, LetterKind } from "../schema"
 import { type letterContent, PLANNED_PARTS } from "../schema"
 import { noticePeriod } from "./notice-period"
+import { plannedDeadline, usualAnnexes } from "./reply"
 import { attendeeLines, bodyInTitle, filesLine, onlineLine, requirementLines, typedLines } from "./small-meeting"
 // Official papers are written in Chinese, whatever the user's language.
 
@@ -137,11 +138,13 @@ export function refilledParts(letter: LetterContent, context: LetterContext): Pa
     requirements: refilledRequirements(letter, lines),
   }
   const quoted = letter.quoted === undefined ? undefined : paragraphMark(context)
+  const stale = staleParts(letter, context)
   return {
     planned,
     quoted,
+    answerBy: (stale.includes("requirements") && letter.answerBy && plannedDeadline(context)) || letter.answerBy,
     quotedRequirements: letter.quotedRequirements && lines,
-    ...pick(fresh, staleParts(letter, context)),
+    ...pick(fresh, stale),
   }
 }
 
@@ -206,18 +209,6 @@ export const tellsOfChange = (kind: LetterContent["kind"]): boolean =>
   kind === "change" || kind === "postponed" || kind === "cancelled"
 export const callsMeeting = (kind: LetterContent["kind"]): boolean => !tellsOfChange(kind) && kind !== "supplement"
 
-/** Whether a letter's reply form asks about arrival, beds and meals: for a whole session, and for a meeting of several days. */
-export function asksAboutStay(context: LetterContext, meetingId: string | null): boolean {
-  if (!meetingId && !isSmallMeeting(context.event)) return true
-  const day = (minutes: number): string => dayOf(fromMinutes(minutes), context.event.zone)
-  return meetingsOfLetter(context, meetingId).some(({ from, to }) => day(from) !== day(to - 1))
-}
-
-function usualAnnexes(context: LetterContext, meetingId: string | null): LetterContent["annexes"] {
-  if (!meetingId && !isSmallMeeting(context.event)) return ["schedule", "receipt"]
-  return asksAboutStay(context, meetingId) ? ["receipt"] : []
-}
-
 /** From the county up, it is the standing committee that convenes a session (地方组织法), and not its office. */
 function convening({ event }: LetterContext): string {
   const place = placeIn(event.title)
@@ -260,8 +251,11 @@ export function draftedLetter(
       quotedRequirements: small && plannedRequirements(context),
       requirements: numbered(requirements),
       ...noticePeriod(kind, meetingId, context),
+      answerBy: plannedDeadline(context),
       annexes: usualAnnexes(context, meetingId),
     }),
+    // A new time that is published replaces this.
+    changes: kind === "postponed" && planned.time ? `原定于${planned.time.slice(0, -1)}，新的时间另行通知。` : "",
     title: title.slice(0, 120),
     format: "letter",
     addressees:

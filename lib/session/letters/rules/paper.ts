@@ -17,7 +17,8 @@ import type { LetterContent } from "../schema"
 import { LETTER_ANNEXES, LETTER_PARTS } from "../schema"
 import type { LetterPaper } from "../schema/paper"
 import type { LetterContext } from "./draft"
-import { asksAboutStay, letterRecipients, meetingsOfLetter, placeOfMeeting } from "./draft"
+import { letterRecipients, meetingsOfLetter, placeOfMeeting } from "./draft"
+import { asksAboutStay } from "./reply"
 
 const HEADINGS = {
   reason: "原因",

@@ -33,6 +33,7 @@ function derivedLine(
   const deadlines = messages.flatMap(({ kind, words }) =>
     (opening?.wantsAnswer && !opening.keepsAnswer) || kind === "reminder" ? (words.answerBy ?? []) : [],
   )
+  const deadline = opening?.statesDeadline ? undefined : deadlines.findLast(Boolean)
   const words: HandWords = {
     ...newest.words,
     title,
@@ -40,7 +41,7 @@ function derivedLine(
     body: opening?.body ?? "",
     isFirst: opening?.isFirst ?? false,
     wanted: opening?.wanted,
-    answerBy: deadlines.findLast(Boolean) ?? deadlines[0] ?? null,
+    answerBy: deadline ?? (deadlines.length > 0 ? "" : null),
     // Counts and a group's text do not need the personal part of thousands of first notices.
     get lines() {
       const { essentials = [], lines } = messageOf(news)

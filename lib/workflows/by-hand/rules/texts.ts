@@ -122,7 +122,9 @@ const owesName = ({ awaitsName, words }: HandMessage): boolean => awaitsName ===
 /** Names those whom a group's text tells of a small meeting. `askForNames` lists the units that owe a name. */
 function nameAddressees({ open }: Matter, { leftFor }: SharedPart, nameOf: Namer, t: Say): string {
   const addressees = open.filter(
-    (line) => line.news?.opening?.namesAddressees && leftFor(line).every(({ factId }) => factId !== OPENING),
+    (line) =>
+      line.news?.opening?.namesAddressees &&
+      (line.news.opening.movesOnLeave || leftFor(line).every(({ factId }) => factId !== OPENING)),
   )
   const names = [...new Set(addressees.filter((line) => !owesName(line)).map(nameOf))]
   const values = { names: listed(names, officeLocale()), units: String(addressees.some(owesName)) }

@@ -10,7 +10,7 @@ import { owesName } from "./count-places"
  * A place for which the unit has asked for leave is left out, because the next step is the office's.
  */
 export function unitReminderText(
-  meeting: { title: string; when: string; place: string; contact: string },
+  meeting: { title: string; when: string; place: string; contact: string; deadline?: string },
   rows: readonly PlaceRow[],
   t: Translator<"placeholders">,
   locale: Locale,
@@ -20,11 +20,11 @@ export function unitReminderText(
   const units = [...groupedBy(owed, ({ unit }) => unit)].map(([unit, places]) =>
     t("reminder.unit", { unit, count: places.length }),
   )
-  const { title, when, place, contact } = meeting
+  const { title, when, place, contact, deadline } = meeting
   return [
     t("reminder.opening", { title, when: when || "none", place: place || "none" }),
     t("reminder.units", { count: units.length, units: listed(units, locale) }),
-    t("reminder.request"),
+    t("reminder.request", { deadline: deadline || "none" }),
     contact && t("reminder.contact", { contact }),
   ]
     .filter(Boolean)

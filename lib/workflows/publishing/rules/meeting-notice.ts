@@ -195,6 +195,8 @@ export function meetingNoticeWords(
   const movesOnLeave = occasion === "away" && before !== null && before.meetings[0]?.startsAt !== meeting.startsAt
   const wordedAs = occasion === "informed" || movesOnLeave ? "changed" : occasion
   const hours = `${fullDayLabel(from, zone, locale)} ${spanLabel(from, new Date(ownCall?.endsAt ?? meeting.endsAt), zone, locale)}`
+  const namesFiles =
+    occasion === "invited" || (occasion === "changed" && !isSame(before?.meetings[0]?.agenda, meeting.agenda))
   const details = [
     // Whoever joins online may be in another zone. China has one.
     t("meeting.hours", {
@@ -215,7 +217,7 @@ export function meetingNoticeWords(
     ...(agenda.length > 0 ? [t("meeting.agenda"), ...agenda] : []),
     ...new Set(called),
     ownCall && occasion !== "invited" ? t("meeting.ownItems", { items: ownCall.titles }) : "",
-    ...((occasion === "invited" && sender.fileLines?.(plan, locale, ownCall && [readerId])) || []),
+    ...((namesFiles && sender.fileLines?.(plan, locale, ownCall && [readerId])) || []),
     sender.listsChanges && occasion === "changed" && before?.meetings[0]?.note !== meeting.note ? "" : meeting.note,
     !ownCall && !isRemote && sender.arriveEarlyMinutes > 0 && !namesArrival(meeting.note)
       ? t("meeting.early", { minutes: sender.arriveEarlyMinutes })

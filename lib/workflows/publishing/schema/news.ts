@@ -34,6 +34,10 @@ export type Opening = Pick<ToldWords, "title" | "body"> &
     readonly keepsAnswer?: boolean
     /** A group's text lists its addressees, because a small meeting is posted in a group that has other members too. */
     readonly namesAddressees?: boolean
+    /** The meeting moves while the reader is on leave. They may now be able to come, so they are among those addressees. */
+    readonly movesOnLeave?: boolean
+    /** The meeting's requirements give the deadline for replies, so no text adds one. */
+    readonly statesDeadline?: boolean
     /** Whom a unit is asked to name. */
     readonly wanted?: string
     /** An event's programme and common arrangements, for these people or else for all. */

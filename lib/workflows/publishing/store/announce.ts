@@ -24,6 +24,7 @@ import { withOpening } from "../rules/invitation"
 import { meetingNoticeWords, NOTICE_OCCASIONS, occasionsOf } from "../rules/meeting-notice"
 import { heardOfLines, messageOf } from "../rules/news"
 import { heardOfChanges } from "../rules/plan-facts"
+import { followNewDeadline } from "./follow-deadline"
 
 /** A version that is being published. `lines`: what it tells beyond schedules. `madeBy`: the accounts that know of it already. */
 type Publishing = VersionStep & {
@@ -114,6 +115,7 @@ async function dropCancelledOut(writing: Writing, ids: readonly string[]): Promi
 export async function announceVersion(writing: Writing, publishing: Publishing): Promise<number> {
   const { tx, actor, event, now } = writing
   const { versionId, addressees, madeBy } = publishing
+  if (isSmallMeeting(event)) await followNewDeadline(writing, publishing)
   const keepsDeadline = publishing.before !== null && !isSmallMeeting(event)
   const answerBy = publishing.answerBy ?? (keepsDeadline ? await loadReplyDeadline(tx, event.id, now) : null)
   const news = await loadVersionNews(writing, publishing)

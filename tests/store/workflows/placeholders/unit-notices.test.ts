@@ -6,16 +6,18 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { db } from "@/lib/platform/db"
 import { lettersFor } from "@/lib/session/letters/queries"
 import { staleParts } from "@/lib/session/letters/rules/draft"
-import { draftLetter, editLetter, signLetter } from "@/lib/session/letters/store/letters"
+import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { callListFor } from "@/lib/session/unit-receipts/queries/calls"
 import { chaseTheSilent } from "@/lib/session/unit-receipts/store/chase"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { tickLines } from "@/lib/workflows/by-hand/store/tick"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { loadOutdatedParagraph } from "@/lib/workflows/placeholders/queries/outdated-paragraph"
 import { loadPlacesKey } from "@/lib/workflows/placeholders/queries/places"
 import { loadUnitReminder } from "@/lib/workflows/placeholders/queries/reminder"
 import { giveName } from "@/lib/workflows/placeholders/store/give-name"
+import { changePlaces } from "@/lib/workflows/unit-table/store/change"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted, MONDAY, type SmallOffice, smallOffice } from "@/tests/support/small-office"
 import { holdByUnit } from "@/tests/support/unit-meeting"
@@ -145,4 +147,54 @@ it("sends the reminders before a deadline to the units alone", async () => {
   await db().notice.updateMany({ where: { eventId }, data: { answerBy } })
   await chaseTheSilent(new Date(answerBy.getTime() - 60_000))
   expect(await loadReminded(eventId)).toEqual(["白沙镇"])
+})
+
+it("has one deadline for names, which the letter, the text after a move and the reminder each say once", async () => {
+  const { eventId, meetingId, announce } = await holdByUnit(office, UNITS)
+  await office.correct(meetingId, { note: "请各单位于3月2日12:00前报名。8:50前入场完毕。" })
+  await announce()
+  await post(eventId)
+  const remind = async () => loadUnitReminder(office.admin, await eventFor(office.admin, eventId), MONDAY)
+  expect(await remind()).toMatch(/请于 3月2日 周二 12:00 前报送/)
+  const { letterId } = accepted(await draftLetter(office.admin, { eventId, kind: "meeting", meetingId }))
+  expect(await loadLetter(eventId)).toMatchObject({ answerBy: "2027-03-02T12:00", annexes: ["receipt"] })
+  const shown = async () => ({ eventId, letterId, revision: (await loadLetter(eventId)).revision })
+  accepted(await editLetter(office.admin, { ...(await shown()), edit: "fields", fields: { series: "县政办" } }))
+  accepted(await signLetter(office.admin, { ...(await shown()), onPaperBy: "罗建国" }, MONDAY))
+  accepted(await sendLetter(office.admin, await shown(), MONDAY))
+  await office.correct(meetingId, { day: "2027-04-12", note: "请各单位于4月9日17:00前报名。" })
+  const text = await post(eventId)
+  expect(text.match(/4月9日|3月2日/g)).toEqual(["4月9日"])
+  expect(await remind()).toMatch(/请于 4月9日 周五 17:00 前报送/)
+})
+
+it("names a unit on leave among those whom a move concerns, and calls no moved meeting unchanged", async () => {
+  const { eventId, meetingId, ids, announce } = await holdByUnit(office, UNITS)
+  const change = async (kind: "leave" | "attend") => {
+    const changes = [{ kind, id: ids[0], was: "马文斌", reason: "" }]
+    accepted(await editPlan(changePlaces)(office.admin, { eventId, changes }, MONDAY))
+  }
+  await announce()
+  await post(eventId)
+  accepted(await giveName(office.admin, { eventId, participationId: ids[0], text: "马文斌" }, MONDAY))
+  await change("leave")
+  await office.correct(meetingId, { day: "2027-04-13" })
+  expect.soft(await post(eventId)).toMatch(/通知对象：.*县财政局/)
+  await office.correct(meetingId, { note: "请带笔记本" })
+  expect.soft(await post(eventId)).not.toMatch(/原定4月13日|如期/)
+  await change("attend")
+  const { matters } = await untoldFor(office.admin, MONDAY, eventId)
+  const { words } = matters.flatMap(({ open }) => open).find(({ name }) => name === "马文斌")
+  expect([words.body.includes("4月13日"), words.body.includes("如期")]).toEqual([true, false])
+})
+
+it("gives the first date in a letter that puts a meeting off, and takes a missing series at the signing", async () => {
+  const { eventId, meetingId } = await office.hold({ names: UNITS, day: "2027-04-14" })
+  await db().letter.deleteMany()
+  const { letterId } = accepted(await draftLetter(office.admin, { eventId, kind: "postponed", meetingId }))
+  expect.soft((await loadLetter(eventId)).changes).toMatch(/^原定于2027年4月14日.*另行通知。$/)
+  const shown = async () => ({ eventId, letterId, revision: (await loadLetter(eventId)).revision })
+  accepted(await editLetter(office.admin, { ...(await shown()), edit: "fields", fields: { reason: "防汛" } }))
+  accepted(await signLetter(office.admin, { ...(await shown()), onPaperBy: "罗建国", series: "县府办" }, MONDAY))
+  expect(await loadLetter(eventId)).toMatchObject({ series: "县府办", number: "县府办〔2027〕1号" })
 })
