@@ -20,6 +20,7 @@ export function RepeatFields({
   repeat,
   most = MAX_OCCURRENCES,
   mustRepeat = false,
+  endlessHint,
   onChange,
 }: {
   /** The first day, which determines the default weekday and day of the month. */
@@ -27,11 +28,14 @@ export function RepeatFields({
   repeat: Repeat | null
   most?: number
   mustRepeat?: boolean
+  /** Offers "No end", and says what that means. */
+  endlessHint?: string
   onChange: (next: Repeat | null) => void
 }) {
   const t = useTranslations("bookings")
   const words = useRepeatWords()
   const set = (change: Partial<Repeat>) => repeat && onChange({ ...repeat, ...change })
+  const ends: Repeat["end"][] = [{ by: "count", count: 10 }, { by: "day", day }, { by: "never" }]
   const choose = (every: string) =>
     onChange(every === "" ? null : { ...repeatFrom(every as Every, day), ...(repeat ? { end: repeat.end } : {}) })
   const toggle = (weekday: Weekday, on: boolean) => {
@@ -68,12 +72,11 @@ export function RepeatFields({
         <SelectField
           label={t("repeat.end")}
           value={repeat.end.by}
-          onChange={(event) =>
-            set({ end: event.target.value === "day" ? { by: "day", day } : { by: "count", count: 10 } })
-          }
+          onChange={(event) => set({ end: ends.find(({ by }) => by === event.target.value) ?? repeat.end })}
         >
           <option value="count">{t("repeat.byCount")}</option>
           <option value="day">{t("repeat.byDay")}</option>
+          {endlessHint ? <option value="never">{t("repeat.never")}</option> : null}
         </SelectField>
       ) : null}
       {repeat?.end.by === "count" ? (
@@ -123,6 +126,7 @@ export function RepeatFields({
       {repeat ? (
         <p className="m-0 text-[14px] sm:col-span-3">
           <span className="text-ink-2">{t("repeat.said")}</span> <strong>{words(repeat)}</strong>
+          {repeat.end.by === "never" ? <span className="block text-ink-2 text-sm">{endlessHint}</span> : null}
           {repeat.every === "monthDay" && repeat.monthDay > 28 ? (
             <span className="block text-[13px] text-ink-2">{t("repeat.shortMonths", { day: repeat.monthDay })}</span>
           ) : null}

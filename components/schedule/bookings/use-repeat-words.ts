@@ -12,6 +12,7 @@ export function useRepeatWords(): (repeat: Repeat | string) => string {
     if (!repeat) return String(given)
     const { end } = repeat
     const often = oftenWords(repeat, t)
+    if (end.by === "never") return t("repeat.endless", { often })
     return end.by === "day"
       ? t("repeat.untilDay", { often, day: end.day })
       : t("repeat.countTimes", { often, count: end.count })

@@ -30,7 +30,12 @@ export type SeriesDate = {
 export type HeldDate = SeriesDate & { readonly meeting: DatedMeeting }
 
 /** `dates` are in the order of their usual times. */
-export type Series = { readonly id: string; readonly rule: string; readonly dates: readonly SeriesDate[] }
+export type Series = {
+  readonly id: string
+  readonly rule: string
+  readonly isOpenEnded: boolean
+  readonly dates: readonly SeriesDate[]
+}
 
 /** The dates that follow one date of a series, and the lines that name them in its notices. */
 export type LaterDates = {

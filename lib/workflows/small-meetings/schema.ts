@@ -98,7 +98,7 @@ export const typedForm = meetingForm.extend({
   joinUrl: z.string().optional(),
 })
 
-/** `rule`: an RRULE with its end, as for bookings. `choices`: what becomes of single dates. Without a rule it does not repeat. */
+/** `rule`: an RRULE as for bookings, which may also have no end. `choices`: what becomes of single dates. Without a rule it does not repeat. */
 const repeats = {
   rule: z.string().trim().max(300).optional(),
   choices: z.array(occurrenceChoice).max(MOST_SERIES_DATES).optional(),

@@ -13,6 +13,7 @@ import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import { isEarlierTime } from "@/lib/kernel/clock-change"
 import { officeZone } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
+import { hasNoEnd } from "@/lib/session/series/rules/open-end"
 import { MOST_SERIES_DATES } from "@/lib/session/series/schema"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { FormStart } from "@/lib/workflows/small-meetings/queries/start"
@@ -180,7 +181,11 @@ export function MeetingForm({ start, choices, corrects }: Props) {
   const opensTable = !corrects && (hints.preview?.paragraph?.open ?? 0) > 0
   const saving = useSaving({
     form,
-    repeats: { rule, scope, choices: dates.choices },
+    repeats: {
+      rule: isBooking && hasNoEnd(rule) ? `${rule};COUNT=${planned.length}` : rule,
+      scope,
+      choices: dates.choices,
+    },
     isBooking,
     start,
     corrects,
@@ -227,6 +232,7 @@ export function MeetingForm({ start, choices, corrects }: Props) {
                   day={form.day}
                   repeat={repeating.repeat}
                   most={MOST_SERIES_DATES}
+                  endlessHint={t(isBooking ? "endlessBooking" : "endless", { most: MOST_SERIES_DATES })}
                   mustRepeat={Boolean(corrects)}
                   onChange={repeating.setRepeat}
                 />

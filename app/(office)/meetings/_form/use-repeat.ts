@@ -7,7 +7,7 @@ import type { SeriesScope } from "@/lib/session/series/schema"
 import type { SeriesHead } from "@/lib/workflows/small-meetings/queries/series-page"
 
 /** The series of the date that is edited, and the scope that the address asks for. */
-export type EditedSeries = Pick<SeriesHead, "rule" | "counts"> & { readonly scope: SeriesScope }
+export type EditedSeries = Pick<SeriesHead, "rule" | "counts" | "isOpenEnded"> & { readonly scope: SeriesScope }
 
 export type Repeating = {
   readonly scope: SeriesScope
@@ -32,7 +32,8 @@ export function useRepeat(day: string, firstDay: string, series?: EditedSeries):
   const [chosen, setChosen] = useState<{ repeat: Repeat | null; day: string } | null>(null)
   const [decisions, setDecisions] = useState<ReadonlyMap<string, Decision>>(new Map())
   const stored = series?.counts && scope !== "one" ? repeatOfRule(`${series.rule};COUNT=${series.counts[scope]}`) : null
-  const given = chosen ?? { repeat: stored, day: firstDay }
+  const endless: Repeat | null = stored && series?.isOpenEnded ? { ...stored, end: { by: "never" } } : null
+  const given = chosen ?? { repeat: endless ?? stored, day: firstDay }
   const repeat = given.repeat && given.day !== day ? onDay(given.repeat, day) : given.repeat
   return {
     scope,

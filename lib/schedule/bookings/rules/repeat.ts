@@ -14,7 +14,7 @@ export type Repeat = {
   nth: number
   /** For "monthDay". Months without this day are skipped. */
   monthDay: number
-  end: { by: "count"; count: number } | { by: "day"; day: string }
+  end: { by: "count"; count: number } | { by: "day"; day: string } | { by: "never" }
 }
 
 const WORKING: readonly Weekday[] = ["MO", "TU", "WE", "TH", "FR"]
@@ -55,6 +55,7 @@ export function ruleTextOf({ every, interval, weekdays, nth, monthDay, end }: Re
     monthDay: `FREQ=MONTHLY${step};BYMONTHDAY=${monthDay}`,
     monthWeekday: `FREQ=MONTHLY${step};BYDAY=${nth}${weekdays[0] ?? "MO"}`,
   }[every]
+  if (end.by === "never") return rule
   return `${rule};${end.by === "count" ? `COUNT=${end.count}` : `UNTIL=${end.day.replaceAll("-", "")}`}`
 }
 

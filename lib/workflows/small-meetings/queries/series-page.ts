@@ -4,6 +4,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { loadSeries } from "@/lib/session/series/queries/series"
 import { hasOwnRoom, hasOwnTime, isHeld } from "@/lib/session/series/rules/dates"
+import { goesOn } from "@/lib/session/series/rules/open-end"
 import type { HeldDate, SeriesScope } from "@/lib/session/series/schema"
 import { datesInScope } from "../rules/series-plan"
 import type { SmallMeeting } from "./meeting"
@@ -11,6 +12,7 @@ import type { SmallMeeting } from "./meeting"
 export type SeriesHead = {
   /** An RRULE without an end. */
   readonly rule: string
+  readonly isOpenEnded: boolean
   /** How many dates each scope has, cancelled ones included. None once this date has begun. */
   readonly counts: Readonly<Record<Exclude<SeriesScope, "one">, number>> | null
   /** The first date to come that has the usual hours, room and people of the last. A change of the series starts from it. */
@@ -64,6 +66,7 @@ export async function seriesOfMeeting(
   const current = last ? usual.find((date) => customsOf(date) === customsOf(last)) : coming[0]
   return {
     rule: series.rule,
+    isOpenEnded: goesOn(series),
     currentId: current?.meeting.id,
     dates,
     counts: inScope("one") > 0 ? { following: inScope("following"), all: inScope("all") } : null,

@@ -7,6 +7,7 @@ import { isSamePattern, ruleParts } from "@/lib/schedule/bookings/rules/rule-tex
 import { seriesTimes } from "@/lib/schedule/bookings/rules/series-input"
 import { spokenSlot } from "@/lib/schedule/bookings/rules/slot"
 import { wallBetween, wallOf, wallPlus } from "@/lib/schedule/bookings/rules/wall"
+import { MAX_BOOKING_MINUTES } from "@/lib/schedule/bookings/schema"
 import {
   hasOwnRoom,
   hasOwnTime,
@@ -16,6 +17,7 @@ import {
   usualSlot,
   withoutEnd,
 } from "@/lib/session/series/rules/dates"
+import { goesOn, hasNoEnd, isRunningOut, withHorizon } from "@/lib/session/series/rules/open-end"
 import {
   type HeldDate,
   MOST_SERIES_DATES,
@@ -46,6 +48,7 @@ export type PlannedDate = {
 /** `dropped`: the dates that the series no longer has. `resting`: those that it lost earlier, and that can come back. */
 export type SeriesPlan = {
   readonly rule: string
+  readonly isOpenEnded: boolean
   readonly dates: readonly PlannedDate[]
   readonly dropped: readonly SeriesDate[]
   readonly resting: readonly HeldDate[]
@@ -56,7 +59,11 @@ const tooMany = (count: number): Outcome<never> =>
 
 export function planNewSeries(form: SeriesFields, calendar: Calendar): Outcome<SeriesPlan> {
   const { rule = "" } = form
-  const times = seriesTimes({ ...form, rule }, calendar, calendar.now)
+  const isOpenEnded = hasNoEnd(rule)
+  const slot = spokenSlot(form, "UTC", MAX_BOOKING_MINUTES)
+  if (!slot.ok) return slot
+  const made = isOpenEnded ? withHorizon(rule, form.day, calendar) : rule
+  const times = seriesTimes({ ...form, rule: made }, calendar, calendar.now)
   if (!times.ok) return times
   const { occurrences, minutes } = times.value
   if (occurrences.length > MOST_SERIES_DATES) return tooMany(occurrences.length)
@@ -67,7 +74,7 @@ export function planNewSeries(form: SeriesFields, calendar: Calendar): Outcome<S
     roomId,
     isOff: false,
   }))
-  return accept({ rule: withoutEnd(rule), dates, dropped: [], resting: [] })
+  return accept({ rule: withoutEnd(rule), isOpenEnded, dates, dropped: [], resting: [] })
 }
 
 /** The dates that a change of `edited` reaches, dropped ones included. Those that have begun stay as they are. */
@@ -141,9 +148,14 @@ export function planSeriesChange(
     (date): Usual => (isMoved ? { ...hours, startsLocal: usualDay(date) + startsLocal.slice(10) } : date),
   )
   const keepsDays = shift === 0 && isSamePattern(rule, series.rule)
+  const firstDay = dayAfter(usualDay(first), shift)
+  const keptDay = keepsDays ? usualDay(present.at(-1) ?? first) : firstDay
+  const made = hasNoEnd(rule) ? withHorizon(rule, firstDay, calendar, keptDay) : rule
+  // Otherwise every edit would also announce the few dates that have come within the horizon.
+  const hasEnough = hasNoEnd(rule) && goesOn(series) && !isRunningOut(series, calendar)
   const wanted = keepsDays
-    ? withNewEnd(retimed, rule, calendar)
-    : expand(rule, dayAfter(usualDay(first), shift), isMoved ? hours : edited, calendar)
+    ? withNewEnd(retimed, hasEnough ? `${rule};COUNT=${present.length}` : made, calendar)
+    : expand(made, firstDay, isMoved ? hours : edited, calendar)
   if (!wanted.ok) return wanted
   if (wanted.value.length === 0) return refuse({ code: "rule_never", rule })
   if (wanted.value.length > MOST_SERIES_DATES) return tooMany(wanted.value.length)
@@ -169,7 +181,8 @@ export function planSeriesChange(
   })
   const dropped = present.filter((date) => !dates.some(({ was }) => was === date))
   const resting = reached.filter(isHeld).filter((date) => date.isDropped && !dates.some(({ was }) => was === date))
-  return accept({ rule: withoutEnd(rule), dates, dropped, resting })
+  const isOpenEnded = form.rule ? hasNoEnd(form.rule) : series.isOpenEnded
+  return accept({ rule: withoutEnd(rule), isOpenEnded, dates, dropped, resting })
 }
 
 /** False for a date that is off, or that keeps the time and room which it has. */

@@ -192,14 +192,14 @@ export const correctDates = (actor: UserActor, input: CorrectInput, now: Date): 
     const eventId = opened.value.event.id
     const plan = await loadSeriesPlan(tx, input, { eventId, scope }, now)
     if (!plan.ok) return plan
-    const { seriesId, rule, ownIds, clashAt, settings } = plan.value
+    const { seriesId, rule, isOpenEnded, ownIds, clashAt, settings } = plan.value
     const dates = withChoices(plan.value.dates, input.choices ?? [], clashAt, settings.zone)
     if (!dates.ok) return dates
     const edit = await writeEdited(editing, opened.value, input, plan.value)
     if (!edit.ok) return edit
     const newIds = await writeDates(editing, plan.value, dates.value, edit.value, meetingId)
     if (!newIds.ok) return newIds
-    await tx.meetingSeries.update({ where: { id: seriesId ?? "" }, data: { rule } })
+    await tx.meetingSeries.update({ where: { id: seriesId ?? "" }, data: { rule, isOpenEnded } })
     const subject = { kind: "event", id: eventId, title: input.title }
     await writeAudit(tx, actor, { eventId, action: "repeat.update", subject, after: { rule: input.rule || rule } })
     return announceLast(editing, ownIds, (await hasGoneOut(eventId, tx)) ? newIds.value : [])

@@ -21,6 +21,7 @@ export const holdDates = (actor: UserActor, input: HoldInput, now: Date): Promis
     if (!plan.ok) return plan
     const {
       rule,
+      isOpenEnded,
       clashAt,
       settings: { zone },
     } = plan.value
@@ -39,7 +40,7 @@ export const holdDates = (actor: UserActor, input: HoldInput, now: Date): Promis
     await cacheSettings(tx)
     const first = await holdMeeting(actor, firstForm, now)
     if (!first.ok) return first
-    const { id: seriesId } = await tx.meetingSeries.create({ data: { rule } })
+    const { id: seriesId } = await tx.meetingSeries.create({ data: { rule, isOpenEnded } })
     await saveDate(tx, seriesId, firstDate, first.value.eventId)
     const nextForm = await loadNextForms(tx, actor, first.value.meetingId)
     if (!nextForm.ok) return nextForm

@@ -3,9 +3,10 @@ import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/polic
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { listSeriesToExtend } from "./series-waiting"
 
 /** Notices of small meetings that wait for the reader: to be checked, or to be sent again. */
-export const waiting: Waiting = async ({ actor, now, locale, events }) => {
+const listNotices: Waiting = async ({ actor, now, locale, events }) => {
   const versions = await db().planVersion.findMany({
     where: {
       eventId: { in: [...events.keys()] },
@@ -59,3 +60,6 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
     return [{ ...item, ...words, code: "meeting_notice_returned" }]
   })
 }
+
+export const waiting: Waiting = async (input) =>
+  (await Promise.all([listNotices(input), listSeriesToExtend(input)])).flat()

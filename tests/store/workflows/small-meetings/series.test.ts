@@ -9,6 +9,8 @@ import { stampOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { reviewCorrection } from "@/lib/workflows/editing/store/review-correction"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { currentEventIds } from "@/lib/workflows/personal-page/queries"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
@@ -383,4 +385,30 @@ test("bare addresses are invited, as the people who have them or under a name ma
     "Len Hart len.hart@trustee.example",
   ])
   expect(await db().meetingScope.count({ where: { agendaItems: { equals: [2] } } })).toBe(1)
+})
+
+test("a series without an end has a year of dates, and Today asks in time for more", async () => {
+  const { admin, sentSeries, hold, meetings, on, edit, cancel, restore, deliver, pass, rooms } = await weeklyOffice()
+  const rule = "FREQ=MONTHLY;INTERVAL=3;BYDAY=1MO"
+  const asked = async () => (await waitingFor(admin, pass(), "en")).filter(({ code }) => code === "series_to_extend")
+  await sentSeries({ rule })
+  pass(30 * 1440)
+  accepted(await edit(await on("2027-06-07"), "all", { rule, note: "Bring lunch" }))
+  expect([(await meetings()).length, await asked()]).toEqual([4, []])
+  pass(210 * 1440)
+  accepted(await cancel(await on("2027-12-06"), "following"))
+  expect(await asked()).toEqual([])
+  accepted(await restore(await on("2027-12-06"), "following"))
+  await deliver()
+  const other = accepted(await hold({ rule: "", title: "Audit", day: "2028-03-06" }))
+  expect(await asked()).toMatchObject([{ detail: expect.stringContaining("1 needs your decision") }])
+  expect((await asked())[0].press).toBeUndefined()
+  accepted(await edit((await meetings({ id: other.meetingId }))[0], "one", { roomId: rooms.Oak }))
+  await deliver()
+  const [{ code, id }] = await asked()
+  accepted(await editPlan(settleWaiting)(admin, { code, id }, pass()))
+  expect([(await meetings({ title: "Stand-up" })).length, await asked()]).toEqual([7, []])
+  expect((await deliver()).map(({ name }) => name).sort()).toEqual(["Ann", "Bob", "Cy"])
+  accepted(await edit(await on("2027-12-06"), "all", { rule: `${rule};COUNT=4` }))
+  expect(await db().meetingSeries.findMany()).toMatchObject([{ isOpenEnded: false }])
 })

@@ -43,7 +43,9 @@ export default async function CorrectMeetingPage({
     getTranslations("smallMeetings"),
   ])
   const head = await seriesOfMeeting(actor, small, clock.now())
-  const series = head ? { rule: head.rule, counts: head.counts, ...asked.parse(await searchParams) } : undefined
+  const series = head
+    ? { rule: head.rule, counts: head.counts, isOpenEnded: head.isOpenEnded, ...asked.parse(await searchParams) }
+    : undefined
   return (
     <>
       <PageHead title={t("page.correct")} lead={title} />

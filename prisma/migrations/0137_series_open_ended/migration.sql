@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "MeetingSeries" ADD COLUMN     "isOpenEnded" BOOLEAN NOT NULL DEFAULT false;
