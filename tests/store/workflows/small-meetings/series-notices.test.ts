@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest"
 import { askLeave } from "@/lib/core/leave/store/request"
+import { addAttachment } from "@/lib/day/materials/store/attachments"
 import { db } from "@/lib/platform/db"
 import { plannedChain } from "@/lib/session/unit-receipts/queries/chain"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
@@ -7,9 +8,11 @@ import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { hasUnsentChange, meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
+import { seriesOfMeeting } from "@/lib/workflows/small-meetings/queries/series-page"
 import { saveAgendaInput } from "@/lib/workflows/small-meetings/schema/agenda"
 import { saveAgenda } from "@/lib/workflows/small-meetings/store/agenda"
 import { readPastedPlaces } from "@/lib/workflows/unit-table/queries/read"
+import { pdfFile } from "@/tests/store/day/materials/papers"
 import { freshDatabase } from "@/tests/support/database"
 import { NEW_YORK } from "@/tests/support/office-profile"
 import { accepted, refusalOf } from "@/tests/support/small-office"
@@ -260,4 +263,30 @@ test.each([
   const { meetingId } = accepted(await hold({ rule: "", agenda }))
   const { lines } = await meetingPageFor(admin, meetingId, "en", pass())
   expect(lines.find(({ label }) => label === "Agenda").text).toBe(text)
+})
+
+test("somebody who attends online reads of no room at the later dates either", async () => {
+  const { sentSeries, people } = await weeklyOffice()
+  const mails = await sentSeries({ joinUrl: "https://video.invalid/a", onlineIds: [people.Ann] })
+  expect(toAnn(mails)[0].text).toMatch(/Later dates: .*Online/)
+  expect(toAnn(mails)[0].text).not.toContain("Elm")
+})
+
+test("the mail with an agenda names the meeting's files", async () => {
+  const { admin, sentSeries, edit, on, deliver } = await weeklyOffice()
+  await sentSeries()
+  const { id: meetingId, eventId } = await on("2027-03-08")
+  accepted(await addAttachment(admin, { eventId, meetingId, agendaItem: "", file: pdfFile(["1"], "Figures.pdf") }))
+  accepted(await edit(await on("2027-03-08"), "one", { agenda: "Budget" }))
+  expect(toAnn(await deliver())[0].text).toContain("Figures")
+})
+
+test("after a change of the following dates, the series is changed and counted from the first of them", async () => {
+  const { admin, sentSeries, edit, on, rooms, pass } = await weeklyOffice()
+  await sentSeries()
+  const { id } = await on("2027-03-01")
+  const head = async () => seriesOfMeeting(admin, await smallMeetingFor(admin, id), pass())
+  expect(await head()).toMatchObject({ currentId: id, currentScope: "all" })
+  accepted(await edit(await on("2027-03-15"), "following", { roomId: rooms.Oak }))
+  expect(await head()).toMatchObject({ currentId: (await on("2027-03-15")).id, currentScope: "following" })
 })
