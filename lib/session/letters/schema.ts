@@ -119,9 +119,10 @@ export const editLetterInput = z.discriminatedUnion("edit", [
   letterInput.extend({ edit: z.enum(["refill", "remove"]) }),
 ])
 export const submitLetterInput = letterInput.extend({ signerId: idInput })
-/** `serial`: a higher number than the next, where the office gives numbers elsewhere too. `onPaperBy`: who has signed a printout. */
+/** `serial`: a higher number than the next, where the office gives numbers elsewhere too. `onPaperBy`: who has signed a printout. `series`: for a letter that has none. */
 export const signLetterInput = letterInput.extend({
   serial: z.int().min(1).max(99_999).optional(),
+  series: z.string().trim().max(12).optional(),
   onPaperBy: z.string().trim().min(1).max(50).optional(),
 })
 /** `file`: "pdf", "docx", or the id of an uploaded annex. */

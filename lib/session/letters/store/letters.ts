@@ -203,7 +203,8 @@ export const signLetter = (actor: Actor, input: z.output<typeof signLetterInput>
       onPaperBy ? maySendNotices(user, membership) : mayCheckVersion(user, membership, []),
     )
     if (!open.ok) return open
-    const { letter, letters, ground } = open.value
+    const { letters, ground } = open.value
+    const letter = { ...open.value.letter, series: open.value.letter.series || (input.series ?? "") }
     if (letter.signed) return refuse({ code: "changed_meanwhile" })
     if (onPaperBy ? !takesPaperSignature(ground) : letter.authorIds.includes(actorId(actor)))
       return refuse({ code: "letter_own" })

@@ -115,10 +115,22 @@ function StaleParts({
   )
 }
 
+/** A letter cannot be numbered without its series, so the first one asks for it here. */
+function NumberFields({ letter }: { letter: StoredLetter }): ReactNode {
+  const t = useTranslations("letters")
+  return (
+    <>
+      {letter.series === "" ? <TextField name="series" label={t("fields.series")} required maxLength={12} /> : null}
+      <TextField name="serial" label={t("serial")} type="number" min={1} max={99_999} />
+    </>
+  )
+}
+
 function RecordSignature({
+  letter,
   fixed,
   isPrimary,
-}: Pick<ComponentProps<typeof LetterForm>, "fixed"> & { isPrimary: boolean }): ReactNode {
+}: ComponentProps<typeof LetterForm> & { isPrimary: boolean }): ReactNode {
   const t = useTranslations("letters")
   return (
     <FormDialog
@@ -130,7 +142,7 @@ function RecordSignature({
       fixed={fixed}
     >
       <TextField name="onPaperBy" label={t("submit.signer")} required maxLength={50} />
-      <TextField name="serial" label={t("serial")} type="number" min={1} max={99_999} />
+      <NumberFields letter={letter} />
     </FormDialog>
   )
 }
@@ -191,10 +203,12 @@ export function LetterCard({ actor, membership, ground, letter, checkers, open }
               action={signLetterAction}
               fixed={fixed}
             >
-              <TextField name="serial" label={t("serial")} type="number" min={1} max={99_999} />
+              <NumberFields letter={letter} />
             </FormDialog>
           ) : null}
-          {takesPaper ? <RecordSignature fixed={fixed} isPrimary={!signs && signers.length === 0} /> : null}
+          {takesPaper ? (
+            <RecordSignature letter={letter} fixed={fixed} isPrimary={!signs && signers.length === 0} />
+          ) : null}
           {mayEdit && !signed && !signs && (signers.length > 0 || !takesPaper) ? (
             <SubmitToSign signers={signers} action={submitLetterAction} fixed={fixed} />
           ) : null}
