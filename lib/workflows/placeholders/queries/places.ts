@@ -176,6 +176,7 @@ export async function loadPlaces(
       unit: forUnit || place.unit,
       askedFor,
       expectedName: isHeadsPlace ? head.name : "",
+      expectedPost: isHeadsPlace ? head.post : "",
       isObserver: hasGuestList(event) ? place.category === "OBSERVER" : place.category !== "DEPUTY",
       isOnline:
         meeting !== null &&

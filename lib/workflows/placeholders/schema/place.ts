@@ -15,6 +15,7 @@ export type PlaceRow = {
   readonly askedFor: string
   /** The unit's head, if they are who is asked for and hold no other place; else "". */
   readonly expectedName: string
+  readonly expectedPost: string
   readonly isObserver: boolean
   /** Whoever comes joins a small meeting by its link. */
   readonly isOnline: boolean

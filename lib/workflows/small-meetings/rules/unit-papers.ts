@@ -5,7 +5,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { type DocumentWords, seatWords } from "@/lib/session/documents/rules/paper"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
-import { countPlaces, hasSubstitute, owesName } from "@/lib/workflows/placeholders/rules/count-places"
+import { countPlaces, hasSubstitute, owesName, type PlaceCounts } from "@/lib/workflows/placeholders/rules/count-places"
 import type { PlaceRow } from "@/lib/workflows/placeholders/schema/place"
 import type { UnitPaper } from "../schema/unit-papers"
 
@@ -23,8 +23,12 @@ function leadersFirst(places: readonly PlaceRow[]): PlaceRow[] {
   return places.toSorted((a, b) => part(a) - part(b))
 }
 
-/** An unnamed place shows whom the unit was asked to send. */
-const postText = ({ name, post, askedFor }: PlaceRow): string => (name === "" ? askedFor : post)
+/** The post of the person whom a paper names, or else whom the unit was asked to send. */
+const postText = ({ name, post, askedFor, expectedPost }: PlaceRow, shownName: string): string =>
+  name === "" ? (shownName && expectedPost) || askedFor : post
+
+const isCounted = ({ present, absent, leave, expected }: PlaceCounts): boolean =>
+  present > 0 && present + absent + leave === expected
 
 const substituteText = (place: PlaceRow, { t }: UnitPaperWords): string =>
   hasSubstitute(place) ? t("remark.inPlaceOf", { name: place.inPlaceOf }) : ""
@@ -52,8 +56,13 @@ const nameIn = ({ name, state, expectedName }: PlaceRow): string => name || (sta
 
 const attendeeList: MakeBlocks = (places, words) => {
   const { t } = words
+  const counts = countPlaces(places)
+  const attendance = (place: PlaceRow): string =>
+    isCounted(counts) && (place.state === "present" || place.state === "absent")
+      ? t(`part.${place.state}`)
+      : unnamedText(place, words)
   return [
-    { kind: "text", text: t("figures.replies", countPlaces(places)) },
+    { kind: "text", text: t(isCounted(counts) ? "figures.counted" : "figures.replies", counts) },
     reportTable(
       "",
       [
@@ -67,8 +76,8 @@ const attendeeList: MakeBlocks = (places, words) => {
         at + 1,
         place.unit,
         nameIn(place),
-        postText(place),
-        remarkText(place, words, unnamedText(place, words)),
+        postText(place, nameIn(place)),
+        remarkText(place, words, attendance(place)),
       ]),
     ),
   ]
@@ -94,7 +103,7 @@ const signInSheet: MakeBlocks = (places, words) => {
         at + 1,
         place.unit,
         nameIn(place),
-        postText(place),
+        postText(place, nameIn(place)),
         ...(hasSeats ? [place.seat ? seatWords({ t: documents }, place.seat) : ""] : []),
         "",
         remarkText(place, words),
@@ -108,8 +117,7 @@ const signInSheet: MakeBlocks = (places, words) => {
 const absenceReport: MakeBlocks = (places, words) => {
   const { t } = words
   const counts = countPlaces(places)
-  const isCounted = counts.present > 0 && counts.present + counts.absent + counts.leave === counts.expected
-  const missing = isCounted ? "absent" : counts.present > 0 ? "notYet" : "unnamed"
+  const missing = isCounted(counts) ? "absent" : counts.present > 0 ? "notYet" : "unnamed"
   const isMissing = (place: PlaceRow): boolean =>
     missing === "unnamed" ? owesName(place) : place.state !== "present" && place.state !== "leave"
   const parts = [
@@ -122,7 +130,7 @@ const absenceReport: MakeBlocks = (places, words) => {
       t(`part.${part}`),
       place.unit,
       place.name || place.expectedName,
-      postText(place),
+      postText(place, place.expectedName),
       phrases(
         [
           substituteText(place, words),
@@ -134,7 +142,7 @@ const absenceReport: MakeBlocks = (places, words) => {
     ]),
   )
   return [
-    { kind: "text", text: t(isCounted ? "figures.counted" : "figures.notCounted", counts) },
+    { kind: "text", text: t(isCounted(counts) ? "figures.counted" : "figures.notCounted", counts) },
     reportTable(
       "",
       [

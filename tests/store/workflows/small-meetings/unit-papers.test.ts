@@ -173,10 +173,10 @@ describe("the counts", () => {
 })
 
 describe.each(FORMATS)("as %s", (format) => {
-  it("the attendee list has the leaders first, and says who stands in, is on leave or is not named", async () => {
+  it("the attendee list has the leaders first, and says who came, stood in, was on leave or was absent", async () => {
     const text = await read(await byUnit("list", format))
-    expect(text).toMatch(/参会名单.*应到40人，已报36人（其中替会1人），请假1人，未报3人。.*1区政府周建国区长/)
-    expect(text).toMatch(/孙立新办公室主任6区发改局刘志强主任请假.*区财政局钱志强主任替马文斌.*40区城投集团未报/)
+    expect(text).toMatch(/参会名单.*应到40人，实到36人，请假1人，缺席3人；替会1人。.*1区政府周建国区长/)
+    expect(text).toMatch(/孙立新办公室主任已到6区发改局刘志强主任请假.*区财政局钱志强主任替马文斌.*40区城投集团缺席/)
   })
 
   it("the sign-in sheet has a line for each place, with no name where none was given", async () => {
