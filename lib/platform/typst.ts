@@ -41,7 +41,7 @@ export type DocumentPart = { readonly template: string; readonly data: unknown }
 export const renderPdf = (template: string, data: unknown, options: PdfOptions): Buffer =>
   renderParts([{ template, data }], options)
 
-/** Several documents one after another in one PDF, with their pages numbered through. */
+/** Several documents one after another in one PDF. */
 export const renderParts = (parts: readonly DocumentPart[], { tags }: PdfOptions): Buffer =>
   // Rendered directly to bytes: a document object in JavaScript would hold tens of megabytes until the next garbage
   // collection.

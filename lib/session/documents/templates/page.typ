@@ -52,10 +52,14 @@
 #let hair = 0.4pt + rgb("#a8a193")
 #let seal = rgb("#b3261e")
 
-#let page-words(head) = context head.page.replace("{page}", str(counter(page).get().first())).replace(
-  "{pages}",
-  str(counter(page).final().first()),
-)
+// A file may hold several documents, each of which counts its own pages between the marks that `sheet` sets.
+#let page-words(head) = context {
+  let now = here().page()
+  let pages-of(mark) = query(mark).map(found => found.location().page())
+  let first = pages-of(<first-page>).filter(at => at <= now).at(-1, default: 1)
+  let last = pages-of(<last-page>).filter(at => at >= now).at(0, default: counter(page).final().first())
+  head.page.replace("{page}", str(now - first + 1)).replace("{pages}", str(last - first + 1))
+}
 
 #let draft-mark(head) = if head.draft != "" {
   box(stroke: 0.8pt + seal, inset: (x: 5pt, y: 2.5pt), radius: 2pt, baseline: 2.5pt, text(
@@ -118,5 +122,7 @@
   // Offices write 1月13日 and 5排29座 without gaps.
   set text(cjk-latin-spacing: none, font: sans, fallback: false, size: 10pt, fill: ink, lang: head.lang, region: if head.lang == "zh" { "CN" } else { none })
   set text(features: ("pwid",)) if head.lang != "zh"
+  [#metadata(none)<first-page>]
   body
+  [#metadata(none)<last-page>]
 }
