@@ -1,15 +1,21 @@
 import type { ReactNode } from "react"
 import type { RefusedForm } from "@/app/_link/answer-form"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
-import { Fold, Hidden, Line, marksOf, Send, Tick } from "@/components/ui/link-fields"
+import { Choice, Fold, Hidden, Line, marksOf, Send, Tick } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
+import { FIELDS } from "@/lib/core/people/schema/fields"
 import { listed, withRemark } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { linkOptions } from "@/lib/workflows/placeholders/rules/link-options"
 import { LONGEST } from "@/lib/workflows/placeholders/schema/changes"
 import type { LinkPlace } from "@/lib/workflows/placeholders/schema/link-place"
-import { LONGEST_NAMING, type PlaceAnswer, placeField } from "@/lib/workflows/placeholders/schema/unit-answer"
+import {
+  dishField,
+  LONGEST_NAMING,
+  type PlaceAnswer,
+  placeField,
+} from "@/lib/workflows/placeholders/schema/unit-answer"
 import type { UnitPlace } from "./parts"
 
 type PlaceProps = { words: OwnWords; place: LinkPlace; refused?: RefusedForm }
@@ -42,6 +48,33 @@ function PlaceState({ words, place }: PlaceProps): ReactNode {
   )
 }
 
+/** A box that is left as it is changes nothing, so an old page cannot undo the holder's own choice. */
+function MealFields({ words, place: { id, meal }, refused }: PlaceProps): ReactNode {
+  if (!meal) return null
+  const t = wordsFor(words.locale, "placeholders")
+  const field = (name: string) => ({ ...marksOf(refused, name), value: refused?.typed[name] ?? "" })
+  return (
+    <>
+      {meal.courses.map(({ id: questionId, label, dishes, chosen }) => (
+        <Choice key={questionId} {...field(dishField(id, questionId))} label={label} optional>
+          <option value="">{chosen ? t("link.dishKept", { dish: chosen }) : t("link.noDish")}</option>
+          {dishes.map((dish) => (
+            <option key={dish.id} value={dish.id}>
+              {dish.label}
+            </option>
+          ))}
+        </Choice>
+      ))}
+      <Line
+        {...field(placeField("diet", id))}
+        label={t("link.diet")}
+        hint={meal.hasDiet ? t("link.dietKept") : undefined}
+        max={FIELDS.diet.limit}
+      />
+    </>
+  )
+}
+
 /** An unnamed place shows its box for the name. All else is folded away until something is typed there. */
 function PlaceFields({ words, place, refused }: PlaceProps): ReactNode {
   const t = wordsFor(words.locale, "placeholders")
@@ -58,6 +91,7 @@ function PlaceFields({ words, place, refused }: PlaceProps): ReactNode {
       <Hidden values={{ [placeField("was", id)]: name }} />
       {mayWithdraw ? <Tick {...tick("withdraw")}>{t("link.withdraw")}</Tick> : null}
       {mayName && !name ? nameBox : null}
+      <MealFields {...{ words, place, refused }} />
       {mayName && (standsInFor || mayAskLeave) ? (
         <Fold title={t(name ? "link.change" : standsInFor ? "link.cannotCome" : "link.apologies")} open={isOpen}>
           {name ? nameBox : null}

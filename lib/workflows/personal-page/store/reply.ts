@@ -1,4 +1,3 @@
-import { writeAudit } from "@/lib/core/audit/store"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -12,12 +11,12 @@ import {
   wantedForPartners,
   withoutListedGuests,
 } from "@/lib/core/guest-list/rules/own"
-import type { Attendee, OwnReply, Wanted } from "@/lib/core/guest-list/schema"
+import type { OwnReply, Wanted } from "@/lib/core/guest-list/schema"
 import type { OwnForm, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { countFreePlaces, countPlacesFor } from "@/lib/core/guest-list/store/event-limit"
+import { writeNeeds } from "@/lib/core/guest-list/store/needs"
 import { inQueuedTransaction } from "@/lib/core/guest-list/store/queue"
 import { type WriteRefusal, writeAnswers } from "@/lib/core/guest-list/store/write"
-import { needsFrom, storedDiet } from "@/lib/core/people/rules/needs"
 import { lockPresence } from "@/lib/core/presence/store/say"
 import { type DelegateActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -37,7 +36,6 @@ export async function loadHoldersForm(
   return form && { ...form, event }
 }
 
-type Needs = { readonly diet: string; readonly accessNeeds?: string }
 export type ReplyPage = ShownForm & {
   /** A yes would put them on the waiting list. */
   readonly isFull: boolean
@@ -66,23 +64,6 @@ export async function replyPageFor(delegate: DelegateActor, now: Date): Promise<
   }
 }
 
-/** The ticks that seating reads follow the written needs. */
-async function writeNeeds(tx: Tx, delegate: DelegateActor, { id, name }: Attendee, typed: Needs): Promise<void> {
-  const diet = storedDiet(typed.diet)
-  const { eventId } = delegate
-  const before = await tx.participation.findUniqueOrThrow({ where: { id }, select: { diet: true, accessNeeds: true } })
-  const { accessNeeds = before.accessNeeds } = typed
-  if (before.diet === diet && before.accessNeeds === accessNeeds) return
-  const was = needsFrom(before.accessNeeds)
-  const is = needsFrom(accessNeeds)
-  const ticks = (["wheelchair", "nearExit"] as const)
-    .filter((tick) => was[tick] !== is[tick])
-    .map((tick) => [tick, is[tick]])
-  await tx.participation.update({ where: { id }, data: { diet, accessNeeds, ...Object.fromEntries(ticks) } })
-  const subject = { kind: "participation", id, title: name }
-  await writeAudit(tx, delegate, { eventId, action: "people.update", subject, before, after: { diet, accessNeeds } })
-}
-
 type Replied = Outcome<
   { changed: number },
   WriteRefusal | ReplyFault | { readonly code: "reply_form_closed" | "no_place_for_guest" }
@@ -99,17 +80,18 @@ export const answerReplyForm = (delegate: DelegateActor, typed: OwnReply, now: D
     const fault = findReplyFault(reply, form)
     if (fault) return refuse(fault)
     await raiseDraft(tx, delegate.eventId)
-    if (isComing) await writeNeeds(tx, delegate, form.own, reply)
+    const writing = { tx, actor: delegate, event: form.event, now }
+    if (isComing) await writeNeeds(writing, form.own, reply)
     const partners = wantedForPartners(reply, form)
     for (const partner of form.partners) {
       const needs = partners.find(({ id }) => id === partner.id)
-      if (needs) await writeNeeds(tx, delegate, partner, needs)
+      if (needs) await writeNeeds(writing, partner, needs)
     }
     const joining = partners.filter(({ joins }) => joins)
     const free = isComing || joining.length > 0 ? await countPlacesFor(tx, delegate.eventId, form.own.id) : Infinity
     const waits = isComing && form.own.reply !== "COMING" && reply.guests.length + joining.length >= free
     const wanted = wantedBy(reply, form)
-    const written = await writeAnswers({ tx, actor: delegate, event: form.event, now }, [
+    const written = await writeAnswers(writing, [
       waits ? { ...wanted, reply: "WAITING" } : wanted,
       ...partners.map((partner): Wanted => (waits && partner.joins ? { ...partner, reply: "WAITING" } : partner)),
     ])

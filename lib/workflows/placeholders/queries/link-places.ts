@@ -9,6 +9,7 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { answerableBy } from "@/lib/session/unit-receipts/queries/units"
 import type { LinkPlace } from "../schema/link-place"
+import { loadPlaceMeals } from "./place-meals"
 
 /** Which places a link answers for. Null for a link that is no unit's. */
 async function loadReach(tx: Tx, actor: LinkHolder, eventId: string): Promise<Prisma.ParticipationWhereInput | null> {
@@ -40,6 +41,7 @@ export async function loadLinkPlaces(
   })
   if (places.length === 0) return []
   const plan = (await latestPublished(tx, eventId))?.snapshot
+  const meals = await loadPlaceMeals(tx, eventId, places, now)
   const attendeeIds = places.map(({ id, presence }) => presence[0]?.substituteId ?? id)
   const itineraries = plan && itinerariesOf(plan, new Set(attendeeIds))
   return places.map(({ id, forUnit, askedFor, inPlaceOf, person, unitReply, presence: [request] }): LinkPlace => {
@@ -63,6 +65,7 @@ export async function loadLinkPlaces(
             refusal: isUnitsWord && request.decision === "REFUSED" ? request.decisionNote : "",
           }
         : null,
+      ...(meals.has(id) && { meal: meals.get(id) }),
       seat: next?.seat ? { at: next.seat, meeting: plan?.meetings.length === 1 ? "" : next.title } : null,
     }
   })

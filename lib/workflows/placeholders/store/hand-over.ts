@@ -28,6 +28,8 @@ export const NO_NEEDS = { diet: "", accessNeeds: "", wheelchair: false, nearExit
 /** The relations that belong to the place, or that `vacate` clears. Any other, such as a bed or a task, needs a late change. */
 const HANDLED: readonly string[] = ["seats", "scopes", "links", "receipts", "presence", "mealChoices", "rideChoices"]
 
+const DISHES = { question: { kind: "MEAL" } } as const
+
 async function hasOwnRecords(tx: Tx, id: string, keepsCheckIn: boolean): Promise<boolean> {
   const { eventId, person, _count } = await tx.participation.findUniqueOrThrow({
     where: { id },
@@ -37,8 +39,9 @@ async function hasOwnRecords(tx: Tx, id: string, keepsCheckIn: boolean): Promise
   if ((await tx.presence.count({ where: absence })) > 0) return true
   if (person.isPlaceholder) return false
   const registered = { eventId, OR: [{ memberIds: { has: id } }, { entries: { some: { participationId: id } } }] }
+  const answers = _count.answers && (await tx.questionAnswer.count({ where: { participationId: id, NOT: DISHES } }))
   return (
-    Object.entries(_count).some(([relation, count]) => count > 0 && !HANDLED.includes(relation)) ||
+    Object.entries({ ..._count, answers }).some(([relation, count]) => count > 0 && !HANDLED.includes(relation)) ||
     (!keepsCheckIn && (await tx.register.count({ where: registered })) > 0)
   )
 }
@@ -116,6 +119,7 @@ export async function vacate(
     // A misspelled name is nobody who could be told.
     if (!isCorrection && (isAnnounced || (await hasHeard(tx, [id])))) await tellFormerHolder(writing, id, person.id)
     await tx.participation.update({ where: { id }, data: NO_NEEDS })
+    if (!isUndo) await tx.questionAnswer.deleteMany({ where: { ...where, ...DISHES } })
     await tx.checkInCard.deleteMany({ where })
     await tx.mealChoice.deleteMany({ where })
     await tx.bedNeed.deleteMany({ where })

@@ -1,6 +1,8 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
 import { lockEvent } from "@/lib/core/events/store/lock"
+import { writeNeeds } from "@/lib/core/guest-list/store/needs"
+import { writeAnswers } from "@/lib/core/guest-list/store/write"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { endLeave } from "@/lib/core/leave/store/request"
 import { type LinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
@@ -21,8 +23,27 @@ type Working = Pick<Writing, "tx" | "actor" | "now">
 const refuseAt = (refusal: Refusal, field: keyof PlaceAnswer, id: string): Outcome<never> =>
   refuse({ ...refusal, input: placeField(field, id) })
 
-const isFilled = ({ text, substitute, reason, leave, withdraw }: PlaceAnswer): boolean =>
+const changesHolder = ({ text, substitute, reason, leave, withdraw }: PlaceAnswer): boolean =>
   Boolean(text || substitute || reason || leave || withdraw)
+
+const ordersMeal = ({ diet, dish }: PlaceAnswer): boolean => diet !== "" || Object.keys(dish).length > 0
+
+/** Whether the form offers all that is ordered. */
+const isOffered = ({ meal }: LinkPlace, { dish }: PlaceAnswer): boolean =>
+  meal !== undefined && Object.keys(dish).every((id) => meal.courses.some((course) => course.id === id))
+
+/** Stores dishes and diets as the places' own answers. */
+async function writeMeals(writing: Writing, lines: readonly Line[]): Promise<Outcome<null>> {
+  if (lines.length === 0) return accept(null)
+  for (const { place, naming, answer } of lines.filter((line) => line.answer.diet !== ""))
+    await writeNeeds(writing, { id: place.id, name: naming?.person?.name ?? (place.name || place.unit) }, answer)
+  const wanted = lines.map(({ answer: { id, dish } }) => ({
+    id,
+    answers: Object.fromEntries(Object.entries(dish).map(([questionId, optionId]) => [questionId, [optionId]])),
+  }))
+  const written = await writeAnswers(writing, wanted)
+  return written.ok ? accept(null) : written
+}
 
 function readLine(actor: LinkHolder, place: LinkPlace, answer: PlaceAnswer): Outcome<Line> {
   const { id, was, text, reason, leave, withdraw } = answer
@@ -31,6 +52,7 @@ function readLine(actor: LinkHolder, place: LinkPlace, answer: PlaceAnswer): Out
   if (was !== place.name && place.name !== "") return refuseAt({ code: "place_has_name", name: place.name }, "text", id)
   if (was !== place.name || (text && !mayName) || (leave && !mayAskLeave) || (withdraw && !mayWithdraw))
     return refuse({ code: "changed_meanwhile" })
+  if (ordersMeal(answer) && !isOffered(place, answer)) return refuse({ code: "changed_meanwhile" })
   if (text && leave) return refuseAt({ code: "name_and_leave" }, "leave", id)
   if (!text && isSubstitute) return refuseAt({ code: "substitute_needs_name" }, "text", id)
   if (!text) return accept({ place, answer, naming: null })
@@ -71,7 +93,7 @@ function refuseNames(refusal: Refusal, lines: readonly Line[]): Outcome<never> {
 }
 
 /**
- * Takes the form of a unit's link: names, replacements, substitutes and leave for all its places, all or nothing. A place whose boxes
+ * Takes the form of a unit's link: names, replacements, substitutes, leave and meals for all its places, all or nothing. A place whose boxes
  * are empty stays as it is. Refusals: not_allowed, called_off, replies_closed, places_empty, changed_meanwhile, and, with the box as
  * `input`, name_and_leave, substitute_needs_name, place_needs_organiser and those of `readNaming` and `writeNames`.
  */
@@ -88,23 +110,25 @@ export const answerForPlaces = (
     if (await isCalledOff(eventId, tx)) return refuse({ code: "called_off" })
     if (await isPastReplies(eventId, null, now, tx)) return refuse({ code: "replies_closed" })
     const lines: Line[] = []
-    for (const answer of places.filter(isFilled)) {
+    for (const answer of places.filter((given) => changesHolder(given) || ordersMeal(given))) {
       const place = own.find(({ id }) => id === answer.id)
       const line = place ? readLine(actor, place, answer) : refuse({ code: "changed_meanwhile" })
       if (!line.ok) return line
       lines.push(line.value)
     }
     if (lines.length === 0) return refuse({ code: "places_empty" })
-    for (const line of lines) {
+    for (const line of lines.filter(({ answer }) => changesHolder(answer))) {
       const written = await writeLeave({ tx, actor, now }, eventId, line)
       if (!written.ok) return refuseAt(written.refusal, "leave", line.place.id)
     }
     const names = lines.map(({ naming }) => naming).filter((naming) => naming !== null)
-    if (names.length === 0) return accept(null)
+    const orders = lines.filter(({ answer }) => ordersMeal(answer))
+    if (names.length + orders.length === 0) return accept(null)
     const writing = await openPlaces(tx, actor, eventId, now)
     if (!writing.ok) return writing
+    if (names.length === 0) return writeMeals(writing.value, orders)
     const written = await writeNames(writing.value, names, true)
     if (!written.ok) return refuseNames(written.refusal, lines)
     await inviteAtGivenAddresses(writing.value, names)
-    return accept(null)
+    return writeMeals(writing.value, orders)
   })
