@@ -29,6 +29,8 @@ type Props = {
   view: ReceiptView
   list: ReceiptPage<ListedReceipt>
   groups: readonly NamedGroup[]
+  /** The page has the guest list's totals, so the filter uses its words and repeats no count of replies. */
+  isCountedAbove?: boolean
   eventId: string
   /** Null: the reader may not see phones. */
   reveal: RevealAction | null
@@ -37,7 +39,7 @@ type Props = {
 }
 
 /** The recipients of a notice one page at a time, at first those who should be phoned. */
-export function ReceiptList({ view, list, groups, eventId, reveal, mayEnter, enter }: Props) {
+export function ReceiptList({ view, list, groups, isCountedAbove, eventId, reveal, mayEnter, enter }: Props) {
   const t = useTranslations("notices")
   const assembly = useAssembly()
   const showsGroups = assembly === "congress" || groups.some(({ id }) => id !== null)
@@ -49,7 +51,7 @@ export function ReceiptList({ view, list, groups, eventId, reveal, mayEnter, ent
         hint={t("list.search")}
         empty={t("list.empty")}
         paged={{ found: list.found, page: list.page, pages: list.pages, queryName: "search" }}
-        filters={<ReceiptFilter view={view} counts={list.counts} groups={groups} />}
+        filters={<ReceiptFilter view={view} counts={list.counts} groups={groups} isCountedAbove={isCountedAbove} />}
         columns={[
           { title: t("list.name"), className: "whitespace-nowrap font-medium" },
           ...(showsGroups

@@ -151,7 +151,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
           <div className="flex min-w-0 flex-col gap-4">
             <OutdatedPrints base={base} sentences={outdated} />
             {found.receipts.total > 0 ? (
-              <ReceiptsPanel base={base} receipts={found.receipts} slowest={found.slowest} />
+              <ReceiptsPanel base={base} receipts={found.receipts} replies={found.replies} slowest={found.slowest} />
             ) : null}
             {found.due.length > 0 || found.mayPlanTasks ? (
               <UntoldOwners eventId={event.id}>

@@ -1,3 +1,4 @@
+import { eventFor } from "@/lib/core/events/queries/access"
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { takesMeals } from "@/lib/core/meetings/rules/remote"
@@ -18,8 +19,17 @@ import {
   questionColumn,
   replyColumn,
 } from "../rules/columns"
-import { type Total, totalOfArrivals, totalOfDays, totalOfMeal, totalOfPlaces, totalOfQuestion } from "../rules/totals"
-import { type Attendee, type Question, REPLY_STATES, type ReplyState } from "../schema"
+import {
+  countReplies,
+  type ReplyCount,
+  type Total,
+  totalOfArrivals,
+  totalOfDays,
+  totalOfMeal,
+  totalOfPlaces,
+  totalOfQuestion,
+} from "../rules/totals"
+import type { Attendee, Question } from "../schema"
 import { loadArrivals } from "./arrivals"
 import { loadAttendees, loadDemand } from "./attendees"
 import { loadQuestions, loadReplyForm } from "./questions"
@@ -28,7 +38,7 @@ import { loadSeatColumns } from "./seats"
 /** `replies`: how many have each, if anybody has replied. */
 export type GuestList = Roster & {
   readonly totals: readonly Total[]
-  readonly replies: readonly { readonly reply: ReplyState; readonly count: number }[]
+  readonly replies: readonly ReplyCount[]
 }
 
 /**
@@ -99,8 +109,12 @@ export async function guestListFor(
           : totalOfQuestion(question, demands, words),
       ),
     ],
-    replies: (isShown("reply") ? REPLY_STATES : [])
-      .map((reply) => ({ reply, count: people.filter((person) => person.reply === reply).length }))
-      .filter(({ count }) => count > 0),
+    replies: isShown("reply") ? countReplies(people) : [],
   }
+}
+
+/** The totals of the list's replies, for other pages. Null for an event without a guest list, or if the actor may not read replies. */
+export async function replyCountsFor(actor: Actor, eventId: string): Promise<ReplyCount[] | null> {
+  const access = mayReadPresence(actor) ? await eventFor(actor, eventId) : null
+  return access && hasGuestList(access.event) ? countReplies(await loadAttendees(db(), eventId)) : null
 }

@@ -1,4 +1,4 @@
-import { type Arrival, type Attendee, type Demand, NO, type Question } from "../schema"
+import { type Arrival, type Attendee, type Demand, NO, type Question, REPLY_STATES, type ReplyState } from "../schema"
 import { isExpected, NO_DISH } from "./columns"
 import { dayText, valueText, type Words } from "./words"
 
@@ -13,6 +13,19 @@ type TotalLine = {
   readonly unanswered?: number
 }
 export type Total = { readonly id: string; readonly title: string; readonly lines: readonly TotalLine[] }
+
+export type ReplyCount = { readonly reply: ReplyState; readonly count: number }
+
+/** How many people on the list have each reply. Guests and unnamed places count, whether or not a notice has gone to them. */
+export const countReplies = (people: readonly Attendee[]): ReplyCount[] =>
+  REPLY_STATES.map((reply) => ({ reply, count: people.filter((person) => person.reply === reply).length })).filter(
+    ({ count }) => count > 0,
+  )
+
+export const replyCountText = ({ reply, count }: ReplyCount, t: Words["t"]): string => `${t(`reply.${reply}`)} ${count}`
+
+export const replyTotalsText = (counts: readonly ReplyCount[], t: Words["t"]): string =>
+  counts.map((count) => replyCountText(count, t)).join(" · ")
 
 /** How much of the event's limit is used. */
 export const totalOfPlaces = (people: readonly Attendee[], places: number, { t }: Words): Total => ({

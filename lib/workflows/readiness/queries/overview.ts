@@ -2,6 +2,7 @@ import { mayEditArea, mayReadFindings, mayRunEvent } from "@/lib/core/events/pol
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventStage } from "@/lib/core/events/queries/stage"
 import type { Cure } from "@/lib/core/findings/schema"
+import { replyCountsFor } from "@/lib/core/guest-list/queries/table"
 import { receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { mostOpen, sumOf } from "@/lib/core/notices/rules/tally"
 import { namedOnList } from "@/lib/core/people/queries/listing"
@@ -116,6 +117,8 @@ export async function overviewFor(
     quorum: quorumOf(deputies, event.settings),
     majority: majorityOf(deputies),
     receipts,
+    /** Where the event has a guest list, its totals stand for those of the receipts. */
+    replies: receipts.total > 0 ? await replyCountsFor(actor, eventId) : null,
     /** The delegations with most missing answers. */
     slowest: mostOpen(tallies, SLOWEST),
     taskCounts: { open: tasksOpen.length, overdue: tasksOpen.filter((task) => isOverdue(task, now)).length },

@@ -183,20 +183,22 @@ function TasksRow({ overview: { preparation, taskCounts }, base }: RowProps): Re
 
 async function NoticesRow({
   guide,
-  overview: { version, receipts, hasMeetings },
+  overview: { version, receipts, replies, hasMeetings },
   base,
 }: RowProps): Promise<ReactElement> {
   const [t, byHand] = await Promise.all([getTranslations("overview.jobs.notices"), getTranslations("byHand")])
   const { people } = await untoldFor(await requireActor(), clock.now(), guide.event.id)
   const untold = people > 0 ? byHand("left", { count: people, lapsed: 0 }) : undefined
   const untoldLink = untold ? <JobLink href="/today/untold">{byHand("title")}</JobLink> : null
+  const total = replies?.reduce((sum, { count }) => sum + count, 0) ?? receipts.total
+  const open = replies ? (replies.find(({ reply }) => reply === "NONE")?.count ?? 0) : receipts.open
   if (version && !version.since?.changes)
     return (
       <JobRow
         job="notices"
         state={untold ? "attention" : "done"}
         detail={untold}
-        summary={t("published", { answered: receipts.total - receipts.open, count: receipts.total })}
+        summary={t("published", { answered: total - open, count: total })}
       >
         {untoldLink}
         <JobLink href={`${base}/change`}>{t("change")}</JobLink>

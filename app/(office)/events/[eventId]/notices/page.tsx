@@ -17,7 +17,10 @@ import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
+import { replyCountsFor } from "@/lib/core/guest-list/queries/table"
+import { replyTotalsText } from "@/lib/core/guest-list/rules/totals"
 import { leaveMarks } from "@/lib/core/leave/queries/marks"
 import { loadOwingUnits } from "@/lib/core/notices/queries/chased"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
@@ -92,7 +95,8 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
   const t = await getTranslations("notices")
   const { zone } = board.event
   const selected = board.notices.find((notice) => notice.id === noticeId)
-  const tallies = tallyByGroup(answering)
+  // The replies to such an event are counted once, over its whole list, in the head of the page.
+  const isCountedAbove = !noticeId && hasGuestList(access.event)
   const groupNames = new Map(receipts.map((row) => [row.groupId, row.groupName]))
   const groups = [...groupNames].map(([id, name]) => ({ id, name }))
   const words = { t, zone, locale: (await getLocale()) as Locale }
@@ -144,13 +148,15 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
         ) : (
           <>
             <ReachLine reached={tallyReach(answering)} links={links} />
-            <ReceiptBars
-              tallies={tallies}
-              names={groupNames}
-              addressOf={(id) =>
-                `${base}${receiptQuery({ ...view, list: "all", group: id ?? "-", search: "", page: 1 })}#people`
-              }
-            />
+            {isCountedAbove ? null : (
+              <ReceiptBars
+                tallies={tallyByGroup(answering)}
+                names={groupNames}
+                addressOf={(id) =>
+                  `${base}${receiptQuery({ ...view, list: "all", group: id ?? "-", search: "", page: 1 })}#people`
+                }
+              />
+            )}
           </>
         )}
       </Panel>
@@ -161,6 +167,7 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
               view={view}
               list={list}
               groups={groups}
+              isCountedAbove={isCountedAbove}
               eventId={eventId}
               reveal={phones ? revealPhoneAction : null}
               mayEnter={board.maySend}
@@ -196,6 +203,8 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const { noticeId, hasReceipts } = pageData
     ? { noticeId: pageData.noticeId, hasReceipts: pageData.receipts.length > 0 }
     : await loadReceiptSummary(eventId)
+  const replies = pageData && !noticeId ? await replyCountsFor(actor, eventId) : null
+  const replyTotals = replies && replyTotalsText(replies, await getTranslations("guestList"))
   const tab = people > 0 || (board.maySend && query.tab === "untold") ? "untold" : "receipts"
   const base = `/events/${eventId}/notices`
   const ofNotice = noticeId ? `?notice=${noticeId}` : ""
@@ -216,7 +225,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
           pageData === null
             ? byHand("left", { count: people, lapsed: 0 })
             : hasReceipts
-              ? t("lead", sumOf(tallyByGroup(pageData.answering)))
+              ? (replyTotals ?? t("lead", sumOf(tallyByGroup(pageData.answering))))
               : board.notices.length > 0
                 ? t("leadSent", { count: board.notices.length })
                 : t("leadNone")

@@ -4,6 +4,7 @@ import { Badge } from "@/components/ui/badge"
 import { buttonClass } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import type { GuestList } from "@/lib/core/guest-list/queries/table"
+import { replyCountText } from "@/lib/core/guest-list/rules/totals"
 
 type Props = Pick<GuestList, "totals" | "replies"> & { only: string; hrefOf: (only: string) => string }
 
@@ -12,7 +13,7 @@ export function Totals({ totals, replies, only, hrefOf }: Props): ReactElement {
   const t = useTranslations("guestList")
   const filters = [
     { value: "", label: t("everybody") },
-    ...replies.map(({ reply, count }) => ({ value: `reply:${reply}`, label: `${t(`reply.${reply}`)} ${count}` })),
+    ...replies.map((count) => ({ value: `reply:${count.reply}`, label: replyCountText(count, t) })),
   ]
   return (
     <>
