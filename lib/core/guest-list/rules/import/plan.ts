@@ -46,12 +46,21 @@ const REGISTERED = {
 const isTicket = ({ use, heading }: AnswerColumn, event: EventAsks): boolean =>
   use === "days" && !event.ownHeadings.days.includes(heading)
 
-/** A file with times of sending, days or dishes is taken for the answers to a form. */
-const isForm = (columns: readonly AnswerColumn[]): boolean =>
-  columns.some(
-    ({ heading, use, texts }) =>
-      SENT_AT.test(heading) || (texts.length > 0 && (use === "days" || use === "day" || use === "MEAL")),
-  )
+/** A form's export has a choice in nearly every row. A list of invitees has only those that are known so far. */
+const COMPLETE_SHARE = 0.9
+
+/** The question whether a file holds the answers to a form: so it seems with times of sending, days, or dishes in a file that is complete. Null if nothing suggests it. */
+function doubtAboutForm(columns: readonly AnswerColumn[], entries: readonly Entry[]): typeof REGISTERED | null {
+  const filled = columns.filter(({ texts }) => texts.length > 0)
+  if (columns.some(({ heading }) => SENT_AT.test(heading)) || filled.some(({ use }) => use === "days" || use === "day"))
+    return REGISTERED
+  if (filled.every(({ use }) => use !== "MEAL")) return null
+  const choices = filled.filter(({ use }) => ["MEAL", "CHOICE", "YES_NO"].includes(use)).map(({ heading }) => heading)
+  const answered = entries.filter(({ row }) => row.kept.some(({ heading }) => choices.includes(heading)))
+  return answered.length >= entries.length * COMPLETE_SHARE
+    ? REGISTERED
+    : { ...REGISTERED, code: "invited", assumed: "no" }
+}
 
 /** A place that waits for its name has a reply and a meal too, but brings nobody. */
 const readPlaceholders = (entries: readonly Entry[], reader: ValueReader): [Entry, RowAnswers][] =>
@@ -85,7 +94,8 @@ export class AnswerImport {
     this.#partyHeading = partyColumn?.heading ?? groupHeading
     const reader = new ValueReader(this.#columns, event)
     const uses = this.#columns.map(({ use }) => use)
-    const comes = isForm(this.#columns) && !uses.includes("reply") && ask(REGISTERED) === "yes"
+    const doubt = uses.includes("reply") ? null : doubtAboutForm(this.#columns, named)
+    const comes = doubt !== null && ask(doubt) === "yes"
     this.#rows = new Map(
       named.map((entry) => {
         const party = splitParty(entry)
