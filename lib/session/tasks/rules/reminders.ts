@@ -39,20 +39,27 @@ export function remindersOf(task: TaskState, zone: Zone, now: Date): TaskReminde
 /** What can go out now. `is`: the task once its news, if it `hasNews`, is announced. */
 type DueMessages = { readonly is: TaskState; readonly hasNews: boolean; readonly reminders: readonly TaskReminder[] }
 
-/** Null while nothing may be sent about the task. */
+/** Null while nothing may be sent about the task. `isByHand`: its owner has no address, so quiet hours hold back only reminders. */
 export function dueMessages(
   task: TaskState,
   { settings, zone }: Pick<EventHead, "zone" | "settings">,
   now: Date,
+  isByHand: boolean,
 ): DueMessages | null {
   const isPressing = [task.startsAt, task.dueAt].some(
     (at) => at && Math.abs(Date.parse(at) - now.getTime()) <= PRESSING,
   )
   const isQuiet = quietMinutesLeft(settings.limits, zone, now) > 0 && !isPressing
-  if (!task.ownerId || task.isOver || task.awaitsVersion || isQuiet || (task.calledOff && !isAnnounced(task)))
+  if (
+    !task.ownerId ||
+    task.isOver ||
+    task.awaitsVersion ||
+    (isQuiet && !isByHand) ||
+    (task.calledOff && !isAnnounced(task))
+  )
     return null
   const is = asAnnounced(task, now)
-  const reminders = remindersOf(is, zone, now).filter(({ column }) => is.announced[column] === null)
+  const reminders = (isQuiet ? [] : remindersOf(is, zone, now)).filter(({ column }) => is.announced[column] === null)
   return { is, hasNews: !isUpToDate(task), reminders }
 }
 

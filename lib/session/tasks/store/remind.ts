@@ -29,10 +29,11 @@ function withoutWaiting(tasks: readonly TaskState[], now: Date, wait: number): T
   return tasks.filter((task) => !fresh.has(task) || ownerIds.has(task.ownerId))
 }
 
-async function remindIn(tx: Tx, event: EventHead, now: Date, wait: number, taskIds?: string[]): Promise<number> {
-  const tasks = [...(await loadTaskStatesAt(tx, event.id, now, taskIds)).values()]
+/** `unaddressedIds`: only these tasks, whose owners have no address. */
+async function remindIn(tx: Tx, event: EventHead, now: Date, wait: number, unaddressedIds?: string[]): Promise<number> {
+  const tasks = [...(await loadTaskStatesAt(tx, event.id, now, unaddressedIds)).values()]
   const due = withoutWaiting(tasks, now, wait).flatMap((was) => {
-    const messages = dueMessages(was, event, now)
+    const messages = dueMessages(was, event, now, unaddressedIds !== undefined)
     return messages ? { was, ...messages } : []
   })
   const readerIds = due.flatMap(({ reminders }) => reminders.map(({ to }) => to))
