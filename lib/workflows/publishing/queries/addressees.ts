@@ -19,6 +19,7 @@ import { arrangedInUse } from "./first-lines"
 import { toldByLateChanges, withTold } from "./late-told"
 import { loadMissedOnLeave, loadReturnLines } from "./missed-on-leave"
 import { loadPartySeatChanges, loadToldThroughParty } from "./party-lines"
+import { loadSinceRegistration } from "./registrants"
 
 type Reading = Omit<Writing, "actor">
 
@@ -91,7 +92,7 @@ async function loadChangesToTell(
   return withoutUnheardSeats(news, await loadUnawareOfSeats(tx, reseated), event, step)
 }
 
-/** The same without those who have left the list, died, wait for a place or hear through their party. Whoever has declined gets no invitation. Callers check permissions. */
+/** The same without those who have left the list, died, wait for a place, hear through their party or have their schedule from registering. Whoever has declined gets no invitation. Callers check permissions. */
 export async function addresseesOf(reading: Reading, step: VersionStep): Promise<Map<string, readonly Change[]>> {
   const news = await loadChangesToTell(reading, step)
   const { people } = await routedPeople(reading.tx, reading.event.id, [...news.keys()])
@@ -100,6 +101,11 @@ export async function addresseesOf(reading: Reading, step: VersionStep): Promise
     replies.get(id) === "WAITING" || (replies.get(id) === "DECLINED" && news.get(id)?.[0]?.code === "person_added")
   const addressees = new Map(people.filter(({ id }) => !staysAway(id)).map(({ id }) => [id, news.get(id) ?? []]))
   for (const id of await loadToldThroughParty(reading, step.after, addressees)) addressees.delete(id)
+  const addedIds = [...addressees]
+    .filter(([, own]) => own.length === 1 && own[0]?.code === "person_added")
+    .map(([id]) => id)
+  const registrants = await loadSinceRegistration({ ...reading, plan: step.after }, step.before ? addedIds : [])
+  for (const [id, { facts }] of registrants) if (facts.size === 0) addressees.delete(id)
   return addressees
 }
 

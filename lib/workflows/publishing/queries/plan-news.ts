@@ -255,7 +255,7 @@ export async function loadPlanNews(
   return new Map(
     Array.from(beliefs, ([id, own]): [string, PlanNews] => {
       const since = registrants.get(id)
-      if (since) {
+      if (since && since.facts.size > 0) {
         const ofInvitation = { factId: factId({ part: PLAN_PART, key: INVITATION }), forGroup: undefined }
         const lines = [...since.facts].map(
           ([key, fact]) =>

@@ -11,8 +11,8 @@ import { factKeyOf } from "../rules/plan-facts"
 type Since = { readonly version: number; readonly facts: ReadonlyMap<string, FactChange> }
 
 /**
- * Of these people, who are new to the plan, those whose schedule has changed since they were sent it on registering. Callers check
- * permissions.
+ * Of these people, who are new to the plan, those who were sent their schedule on registering. They have no `facts` if it still holds.
+ * Callers check permissions.
  */
 export async function loadSinceRegistration(
   { tx, event, plan: after }: PublishedReading,
@@ -25,8 +25,12 @@ export async function loadSinceRegistration(
     const readers = own.map(({ participationId }) => participationId)
     const seen = await publishedPlan(tx, event.id, version)
     const before = seen && (await withNewcomers(tx, event, seen, readers))
-    if (!before) continue
-    for (const [participationId, all] of diffSnapshots(before, after, new Set(readers))) {
+    if (!seen || !before) continue
+    const changed = diffSnapshots(before, after, new Set(readers))
+    const publishedIds = new Set(seen.people.map(({ id }) => id))
+    for (const { id } of before.people)
+      if (!publishedIds.has(id) && !changed.has(id)) found.set(id, { version, facts: new Map() })
+    for (const [participationId, all] of changed) {
       const byKey = groupedBy(all, (change) => factKeyOf(change, event, after))
       const facts = Array.from(byKey, ([key, changes]) => [key, { participationId, changes, before, after }] as const)
       if (all.length > 0 && all.every(({ code }) => code !== "person_added"))
