@@ -56,6 +56,8 @@ export const copyInput = z.object({
   isSelection: z.boolean().optional(),
   /** The first notice of a unit that was told in a group. */
   isRepeat: z.boolean().optional(),
+  /** The text with tasks and shifts for the staff's group. */
+  isForStaff: z.boolean().optional(),
 })
 export const callInput = lineInput.extend({ result: z.enum(["calling", "noAnswer"]) })
 /** Ticks one person, all of a unit, or with neither what the group's text says. */
@@ -66,6 +68,8 @@ export const tickInput = z
     unit: z.string().min(1).max(500).optional(),
     /** The page showed only what the group's text leaves for this person. */
     isBesideGroup: z.boolean().optional(),
+    /** The group is that of the staff. */
+    isForStaff: z.boolean().optional(),
     how: z.enum(HAND_WAYS),
     via: z.string().trim().max(50).default(""),
   })

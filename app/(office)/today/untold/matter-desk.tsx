@@ -13,13 +13,14 @@ import { groupTextOf, unitsOf } from "@/lib/workflows/by-hand/queries/texts"
 import { loadTicks } from "@/lib/workflows/by-hand/queries/ticks"
 import { peopleIn } from "@/lib/workflows/by-hand/rules/lines"
 import { toldBesideGroup, toldByText } from "@/lib/workflows/by-hand/rules/settle"
+import { staffText } from "@/lib/workflows/by-hand/rules/staff-text"
 import { isFirstNotice, sayTo } from "@/lib/workflows/by-hand/rules/texts"
 import type { HandLine, Matter } from "@/lib/workflows/by-hand/schema"
 import { noteNumbersShown } from "@/lib/workflows/by-hand/store/own-text"
 import { SchedulePictures } from "../../events/[eventId]/print/schedule-pictures"
 import { AddPhoneLink } from "./add-phone-link"
 import { ParagraphDiffers } from "./paragraph-differs"
-import { GroupButtons, matching, peopleAddressOf, SHOWN_PEOPLE, titleOf } from "./parts"
+import { GroupButtons, matching, peopleAddressOf, SHOWN_PEOPLE, StaffButtons, titleOf } from "./parts"
 import { OpenRow, PeopleList, UnitRow } from "./people"
 
 /** So many people are shown within another page. */
@@ -131,6 +132,9 @@ export async function MatterDesk({ actor, matter, now, tone, page, only, childre
               {omitsPersonal ? t("personalLeft", { way }) : t("groupIsEnough")}
             </p>
           ) : null}
+          <div className="flex flex-wrap gap-2 border-line-2 border-b px-4 py-2.5 empty:hidden">
+            <StaffButtons matter={matter} staff={staffText(matter, wordsFor(officeLocale(), "byHand"))} />
+          </div>
           {covered.size === open.length ? null : (
             <PeopleList count={singles.length}>{singles.slice(0, limit).map(rowOf)}</PeopleList>
           )}

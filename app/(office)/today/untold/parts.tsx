@@ -10,6 +10,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { isKnown, isLapsed, peopleIn, subjectKey } from "@/lib/workflows/by-hand/rules/lines"
 import { lastPress, messagesOf, toldByText } from "@/lib/workflows/by-hand/rules/settle"
+import type { StaffText } from "@/lib/workflows/by-hand/rules/staff-text"
 import type { Matter, SharedText, Tick } from "@/lib/workflows/by-hand/schema"
 import { untickLinesAction } from "./actions"
 import { SharedTextControls } from "./shared-text"
@@ -58,6 +59,12 @@ export function GroupButtons({ matter, shared, tone = "primary", showsText }: Gr
       shown={showsText ? { text: shared.text, signature, lang: officeLocale() } : undefined}
     />
   )
+}
+
+/** The same for the text with tasks and shifts. A single person gets a private message instead. */
+export function StaffButtons({ matter, staff }: { matter: Matter; staff: StaffText | null }): ReactNode {
+  if (!staff || staff.parts.length < 2) return null
+  return <SharedTextControls isForStaff round={matter.round} about={titleOf(matter)} count={staff.parts.length} />
 }
 
 /** Takes back the last 已发到群 among these ticks, if there is one. */

@@ -40,6 +40,7 @@ export function ShownText({ round, lang, onCopied, children }: ShownProps): Reac
 type Props = {
   round: string
   unit?: string
+  isForStaff?: boolean
   about: string
   /** The number of people whom the text tells something. */
   count: number
@@ -48,8 +49,8 @@ type Props = {
   shown?: { text: string; signature: string; lang: string }
 }
 
-/** Copy and tick for a group or a unit. The tick names the round that was copied, even if the page has since shown a newer one. */
-export function SharedTextControls({ round, unit, about, count, tone, shown }: Props): ReactNode {
+/** Copy and tick for a group, the staff or a unit. The tick names the round that was copied, even if the page has since shown a newer one. */
+export function SharedTextControls({ round, unit, isForStaff, about, count, tone, shown }: Props): ReactNode {
   const t = useTranslations("byHand")
   const [copiedRound, setCopiedRound] = useState<string | null>(null)
   const [sentence, setSentence] = useState<string | null>(null)
@@ -61,22 +62,24 @@ export function SharedTextControls({ round, unit, about, count, tone, shown }: P
     return `${text.slice(0, end).trimEnd()}\n${sentence.trim()}\n${text.slice(end)}`.trimEnd()
   }
   const loadText = async (): Promise<string | null> => {
-    const outcome = await copy.run({ round, unit })
+    const outcome = await copy.run({ round, unit, isForStaff })
     return outcome?.ok ? withSentence(outcome.value) : null
   }
   const recordTick = async (): Promise<void> => {
-    if (await tick.run({ round: copiedRound ?? round, unit, how: unit ? "via" : "group" })) setCopiedRound(null)
+    if (await tick.run({ round: copiedRound ?? round, unit, isForStaff, how: unit ? "via" : "group" }))
+      setCopiedRound(null)
   }
   const onCopied = (): void => setCopiedRound(round)
-  const label = unit ? t("tickUnit") : count > 0 ? t("tickGroup", { count }) : t("tickGroupBare")
+  const reader = unit ? "Unit" : isForStaff ? "Staff" : "Group"
+  const label = reader === "Group" && count === 0 ? t("tickGroupBare") : t(`tick${reader}`, { count })
   const buttons = (
     <>
       <CopyButton
         tone={tone}
-        label={t(unit ? "copyUnit" : "copyGroup")}
+        label={t(`copy${reader}`)}
         about={about}
         text={loadText}
-        done={t(unit ? "copiedUnit" : "copiedGroup")}
+        done={t(`copied${reader}`)}
         onCopied={onCopied}
       />
       <Button busy={tick.busy} aria-label={`${label} · ${about}`} onClick={recordTick}>

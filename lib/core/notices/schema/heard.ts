@@ -2,7 +2,7 @@
 export type HeardValue = { readonly part: string; readonly key: string; readonly value: unknown }
 
 /** The texts that a clerk can copy. */
-export type TextKind = "group" | "unit" | "own"
+export type TextKind = "group" | "staff" | "unit" | "own"
 
 /** What else shows people the plan: a personal slip, which has their seats, or a letter or picture for all. */
 export type PaperKind = "slip" | "general"

@@ -11,6 +11,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { confirmToldShifts } from "@/lib/session/shifts/store/told-by-hand"
 import { waiveAccepting } from "@/lib/session/tasks/store/told-by-hand"
 import { loadFirstNotices } from "../queries/lines"
 import { loadShownMatter, matterFor } from "../queries/list"
@@ -30,6 +31,7 @@ import {
   toldByText,
   upToRound,
 } from "../rules/settle"
+import { staffText } from "../rules/staff-text"
 import { groupInvitees, unitTexts } from "../rules/texts"
 import type { callInput, copyInput, HandLine, Matter, tickInput, untickInput } from "../schema"
 
@@ -87,7 +89,7 @@ type Chosen = { kind: TextKind; readers: readonly HandLine[]; shown: ToldPart[];
 async function chosenIn(
   tx: Tx,
   matter: Matter,
-  { round, participationId, unit, isBesideGroup }: Choice,
+  { round, participationId, unit, isBesideGroup, isForStaff }: Choice,
 ): Promise<Chosen> {
   const isShown = (line: HandLine): boolean => round === matter.round || round === line.round
   if (participationId) {
@@ -102,6 +104,10 @@ async function chosenIn(
   if (unit) {
     const { covers = [], contact } = (await unitsOf(matter, tx)).find((own) => own.unit === unit) ?? {}
     return { kind: "unit", readers: covers, shown: toldByText(covers.filter(isShown)), contact: contact?.name || unit }
+  }
+  if (isForStaff) {
+    const parts = staffText(matter, wordsFor(officeLocale(), "byHand"))?.parts ?? []
+    return { kind: "staff", readers: matter.open, shown: parts.filter(({ line }) => isShown(line)), contact: "" }
   }
   const text = await groupTextOf(matter, tx)
   const shown = text ? toldByText(matter.open.filter(isShown), text.leftFor) : []
@@ -123,15 +129,42 @@ async function repeatForUnit(tx: Tx, actor: Actor, matter: Matter, unit: string,
   return accept(shared.text)
 }
 
-/** The present text for a unit or the group, which from now on may have been heard. Refusals: no_such_notice, line_gone. */
+async function copyForStaff(tx: Tx, actor: Actor, matter: Matter): Promise<Outcome<string>> {
+  const staff = staffText(matter, wordsFor(officeLocale(), "byHand"))
+  if (!staff) return refuse({ code: "line_gone" })
+  await markCopied(tx, rowsByPerson(staff.parts), "staff")
+  await writeAudit(tx, actor, matterRecord("hand.copy", matter))
+  return accept(staff.text)
+}
+
+/** Those who cannot answer for themselves need not accept the tasks or confirm the shifts that they have been told. */
+async function settleDuties(tx: Tx, parts: readonly ToldPart[], now: Date): Promise<void> {
+  const rowsOf = (part: string) =>
+    parts.flatMap(({ line, rows }) =>
+      rows
+        .filter((row) => row.part === part)
+        .map(({ key }) => ({ key, line, untold: line.heard.filter((row) => !rows.includes(row)) })),
+    )
+  await waiveAccepting(
+    tx,
+    rowsOf("tasks").map(({ key, line }) => ({ id: key, ownerId: line.participationId })),
+  )
+  const places = rowsOf("shifts")
+    .filter(({ key, untold }) => untold.every((row) => row.key !== key))
+    .map(({ key, line }) => ({ shiftId: key, participationId: line.participationId }))
+  await confirmToldShifts(tx, places, now)
+}
+
+/** The present text for a unit, the staff or the group, which from now on may have been heard. Refusals: no_such_notice, line_gone. */
 export function copySharedText(
   actor: Actor,
-  { round, unit, isSelection, isRepeat }: z.output<typeof copyInput>,
+  { round, unit, isSelection, isRepeat, isForStaff }: z.output<typeof copyInput>,
   now: Date,
 ) {
   if (unit && isRepeat)
     return withMatter<string>(actor, round, now, (tx, matter) => repeatForUnit(tx, actor, matter, unit, now))
   return withShownMatter<string>(actor, round, now, async (tx, matter, shownRound) => {
+    if (isForStaff) return copyForStaff(tx, actor, matter)
     const shared = unit ? (await unitsOf(matter, tx)).find((own) => own.unit === unit) : await groupTextOf(matter, tx)
     if (!shared && !isSelection) return refuse({ code: "line_gone" })
     const present = toldByText(unit && shared ? shared.covers : matter.open, shared?.leftFor)
@@ -155,20 +188,14 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
     const parts = copied.length > 0 ? copied : shown
     if (parts.length === 0) {
       // A stored message cannot be told in part, so its text for a group may settle nothing.
-      const isPosted = how === "group" && round === matter.round && (await groupTextOf(matter, tx)) !== null
+      const isPosted = kind === "group" && round === matter.round && (await groupTextOf(matter, tx)) !== null
       if (!isPosted) return refuse({ code: "line_gone" })
       await writeAudit(tx, actor, matterRecord("hand.group", matter))
       return accept({ count: 0 })
     }
     const via = input.via || contact
-    const facts = [...rowsByPerson(parts)]
-    await markTold(tx, facts, how, actor.name, now)
-    await waiveAccepting(
-      tx,
-      facts.flatMap(([ownerId, rows]) =>
-        rows.filter(({ part }) => part === "tasks").map(({ key }) => ({ id: key, ownerId })),
-      ),
-    )
+    await markTold(tx, rowsByPerson(parts), how, actor.name, now)
+    await settleDuties(tx, parts, now)
     const keys = parts.flatMap(finishedMessages).map(({ key }) => key)
     const lineKeys = parts.map(({ line }) => line.key)
     await tx.$executeRaw`
