@@ -218,7 +218,7 @@ export async function loadMeetingOpenings(
       wanted,
       details,
       namesAddressees: true,
-      movesOnLeave: occasion === "away" && was !== undefined && !isSameTime,
+      movesOnLeave: occasion === "away" && before !== null && before.meetings[0]?.startsAt !== meeting?.startsAt,
       statesDeadline,
     }
   }
