@@ -30,8 +30,8 @@ import { loadStrangersForm, openRegistrationLink } from "../queries/open"
 import type { decideRegistrationsInput } from "../schema"
 import { mailRegistrant } from "./mail"
 
-/** What has become of a confirmed entry. `listed`: its address was on the list before. `done`: it was confirmed earlier. */
-type Confirmation = "coming" | "waiting" | "listed" | "pending" | "done"
+/** What has become of a confirmed entry. `choiceWaits`: it comes, and waits for a place in a choice. `listed`: its address was on the list before. `done`: it was confirmed earlier. */
+type Confirmation = "coming" | "choiceWaits" | "waiting" | "listed" | "pending" | "done"
 
 /** The row stays for the rate limits and for a second visit to its link. */
 const finish = (tx: Tx, id: string): Promise<unknown> =>
@@ -91,7 +91,7 @@ async function tell(
 }
 
 /** Puts an entry on the list, or on its waiting list. Its answers are read against the form as it is now. */
-async function admit(writing: Writing, entry: Registration): Promise<Outcome<"coming" | "waiting">> {
+async function admit(writing: Writing, entry: Registration): Promise<Outcome<Confirmation>> {
   const { tx, event, now } = writing
   const reply = ownReplyInput.parse(entry.reply)
   const fits = reply.guests.length < (await countFreePlaces(tx, event.id))
@@ -104,7 +104,8 @@ async function admit(writing: Writing, entry: Registration): Promise<Outcome<"co
   const what = fits ? "coming" : "waiting"
   await tell(writing, entry, added.value, what)
   await finish(tx, entry.id)
-  return accept(what)
+  const party = fits ? await loadAttendees(tx, event.id, [added.value]) : []
+  return accept(party.some(({ answers }) => answers.some(({ isWaiting }) => isWaiting)) ? "choiceWaits" : what)
 }
 
 /** Takes the token of a confirmation mail. If its address is on the list, that record stays as it is, and its holder gets their link. */

@@ -192,3 +192,26 @@ test("one address gets few mails, and one IP address many forms but not any numb
   sent.set("x-forwarded-for", "192.0.2.2")
   expect((await send("Ida Moss", "ida@example.org")).status).toBe(303)
 })
+
+test("the next version does not send a registrant an unchanged schedule, and a later one tells them of a change", async () => {
+  const { send, confirm, mails, addPeople, publish, eventId } = await registering()
+  await send("Tom Reed", TOM, { answers: { Workshop: "Maps" }, "guest0.name": "Sam Reed" })
+  await confirm(TOM)
+  const { length } = await mails(TOM)
+  accepted(await addPeople("Name,Email\nEve Hill,eve@example.org"))
+  await publish()
+  expect([(await mails(TOM)).length, (await mails("eve@example.org")).length]).toEqual([length, 1])
+  const keynote = await db().meeting.findFirstOrThrow({ where: { title: "Keynote" } })
+  await db().meeting.update({ where: { id: keynote.id }, data: { startsAt: addHours(keynote.startsAt, -1) } })
+  await raiseDraft(db(), eventId)
+  await publish()
+  expect((await mails(TOM))[length].subject).toBe("[Forum] New time: Keynote")
+})
+
+test("the page that confirms a registration says if a chosen session is full", async () => {
+  const { send, confirm } = await registering()
+  await send("Tom Reed", TOM, { answers: { Workshop: "Maps" } })
+  await send("Eve Hill", "eve@example.org", { answers: { Workshop: "Maps" } })
+  expect((await confirm(TOM)).text).not.toContain("waiting list")
+  expect((await confirm("eve@example.org")).text).toMatch(/You are registered.*waiting list/)
+})
