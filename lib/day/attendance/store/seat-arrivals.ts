@@ -62,11 +62,11 @@ export async function seatArrivals(
     select: { id: true, meetingId: true, meeting: { select: { startsAt: true } } },
     orderBy: { id: "asc" },
   })
+  const charts = plans.length > 0 ? (await latestPublished(tx, event.id))?.snapshot.seating : []
   for (const { id: planId, meetingId, meeting } of plans) {
     if (!meeting.startsAt || dayOf(meeting.startsAt, event.zone) !== day) continue
     const [situation] = await seatingSituations(event.id, meetingId, tx)
     if (!situation || isMeetingOver(situation.meeting, now)) continue
-    const charts = (await latestPublished(tx, event.id))?.snapshot.seating
     const moves = planMoves(situation, charts?.find((chart) => chart.meetingId === meetingId)?.seats ?? [], ids)
     // Whoever keeps the door need not be allowed to edit seats. If the plan refuses, the check-in stands.
     if (moves.length > 0)
