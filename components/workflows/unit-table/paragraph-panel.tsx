@@ -1,13 +1,16 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { type ReactElement, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { TextAreaField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
+import { listed } from "@/lib/kernel/listed"
+import type { ParagraphDifferences } from "@/lib/workflows/placeholders/schema/paste"
 
 type Props = {
-  paragraph: { text: string; differs: boolean }
+  text: string
+  differences: ParagraphDifferences | null
   mayEdit: boolean
   busy: boolean
   /** Resolves to whether it was saved. */
@@ -15,8 +18,9 @@ type Props = {
 }
 
 /** The paragraph of attendees that the notices quote. */
-export function ParagraphPanel({ paragraph: { text, differs }, mayEdit, busy, onSave }: Props): ReactElement {
+export function ParagraphPanel({ text, differences, mayEdit, busy, onSave }: Props): ReactElement {
   const t = useTranslations("unitTable.paragraph")
+  const locale = useLocale()
   const [draft, setDraft] = useState<string | null>(null)
   const save = async (next: string): Promise<void> => {
     if (await onSave(next)) setDraft(null)
@@ -29,7 +33,14 @@ export function ParagraphPanel({ paragraph: { text, differs }, mayEdit, busy, on
   return (
     <Panel padded title={t("title")} actions={edit}>
       <div className="grid gap-3 text-sm">
-        {differs ? <Callout tone="amber" title={t("differs")} /> : null}
+        {differences ? (
+          <Callout tone="amber" title={t("differs")}>
+            {(["onlyInTable", "onlyInText"] as const)
+              .filter((side) => differences[side].length > 0)
+              .map((side) => t(side, { names: listed(differences[side], locale) }))
+              .join(" ")}
+          </Callout>
+        ) : null}
         {draft === null ? (
           <p className="m-0 whitespace-pre-wrap break-words text-ink-2">{text}</p>
         ) : (

@@ -137,7 +137,8 @@ export function UnitTable({ table, first, origin, actions }: Props): ReactElemen
         {may.name && origin && !table.meetingId ? <UnitLinks {...{ table, origin }} action={actions.link} /> : null}
         {paragraph && !paste.pasted ? (
           <ParagraphPanel
-            paragraph={paragraph}
+            text={paragraph.text}
+            differences={table.differences}
             mayEdit={may.invite}
             busy={work.isSaving}
             onSave={(text) => work.save([], { paragraph: text })}

@@ -56,3 +56,5 @@ export type Proposal = {
   readonly options: readonly [PlaceChange, ...PlaceChange[]]
   readonly doubt: Doubt | null
 }
+
+export type ParagraphDifferences = Readonly<Record<"onlyInTable" | "onlyInText", readonly string[]>>

@@ -7,7 +7,7 @@ import { readLines } from "@/lib/platform/xlsx"
 import { checkQuotedDate } from "@/lib/session/series/queries/quoted-date"
 import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
 import { loadKnowledge } from "@/lib/workflows/placeholders/queries/knowledge"
-import { loadPlaces } from "@/lib/workflows/placeholders/queries/places"
+import { loadParagraph, loadPlaces } from "@/lib/workflows/placeholders/queries/places"
 import type { ReplyRow } from "@/lib/workflows/placeholders/rules/paste/draft"
 import { type Lookup, lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
 import { splitLines, unusedWords } from "@/lib/workflows/placeholders/rules/paste/marks"
@@ -67,9 +67,15 @@ export async function readPastedPlaces(
   if (!dated.ok) return dated
   const lines = rereads ? [] : await db().pastedLine.findMany({ where: { eventId } })
   const { rows, lookup } = situation.value
-  return accept(
-    readPaste(text.trimEnd(), { rows, dealtWith: new Set(lines.map(({ digest }) => digest)) }, lookup, kind),
+  const reading = readPaste(
+    text.trimEnd(),
+    { rows, dealtWith: new Set(lines.map(({ digest }) => digest)) },
+    lookup,
+    kind,
   )
+  // What the meeting's own paragraph proposes cannot make the table differ from it.
+  const own = reading.kind === "paragraph" ? await loadParagraph(db(), { id: eventId, kind: "meeting" }) : null
+  return accept(own?.text === text.trim() && !own.differs ? { ...reading, isWhole: true } : reading)
 }
 
 /** The text of a reply form in Word or Excel, with tabs between its cells. Refusals: no_such_event, not_allowed, and as `readTables`. */

@@ -11,9 +11,10 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { loadKnowledge } from "@/lib/workflows/placeholders/queries/knowledge"
 import { loadParagraph, loadPlaces } from "@/lib/workflows/placeholders/queries/places"
-import { asNamed } from "@/lib/workflows/placeholders/rules/paste/lookup"
+import { asNamed, lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
+import { compareWithParagraph } from "@/lib/workflows/placeholders/rules/paste/read-paste"
 import type { NamedPerson } from "@/lib/workflows/placeholders/schema/changes"
-import type { OfficeKnowledge } from "@/lib/workflows/placeholders/schema/paste"
+import type { OfficeKnowledge, ParagraphDifferences } from "@/lib/workflows/placeholders/schema/paste"
 import type { PlaceRow } from "@/lib/workflows/placeholders/schema/place"
 import { loadNoticeRounds } from "./notice-rounds"
 
@@ -28,6 +29,8 @@ export type UnitTable = {
   readonly units: readonly string[]
   readonly groups: OfficeKnowledge["groups"]
   readonly paragraph: Awaited<ReturnType<typeof loadParagraph>>
+  /** Null while the paragraph agrees with the table. */
+  readonly differences: ParagraphDifferences | null
   /** By place, the notice that can be copied for its unit. */
   readonly rounds: Readonly<Record<string, string>>
   /** `name`: enter names and replies. `edit`: also replace people. `invite`: add and remove places. */
@@ -52,6 +55,21 @@ function peopleByUnit({ units, people }: OfficeKnowledge, rows: readonly PlaceRo
 export const unitsIn = (rows: readonly PlaceRow[]): string[] => [
   ...new Set(rows.filter(({ isUnitPlace }) => isUnitPlace).map(({ unit }) => unit)),
 ]
+
+async function loadDifferences(actor: Actor, text: string, rows: readonly PlaceRow[]): Promise<ParagraphDifferences> {
+  // Notices name those who come for an item beside the paragraph.
+  const forItems = await db().participation.findMany({
+    where: { id: { in: rows.map(({ id }) => id) }, scopes: { some: { agendaItems: { isEmpty: false } } } },
+    select: { id: true },
+  })
+  const lookup = lookupIn(await loadKnowledge(db(), actor, text, unitsIn(rows)))
+  const all = rows.map((row) => ({ ...row, isSilent: false }))
+  const throughout = all.filter((row) => forItems.every(({ id }) => id !== row.id))
+  return {
+    onlyInTable: compareWithParagraph(text, throughout, lookup).onlyInTable,
+    onlyInText: compareWithParagraph(text, all, lookup).onlyInText,
+  }
+}
 
 /** The table of places with what its cells offer. Null for an event that the actor may not see, and for door staff. */
 export async function loadUnitTable(actor: Actor, eventId: string, now: Date): Promise<UnitTable | null> {
@@ -82,6 +100,7 @@ export async function loadUnitTable(actor: Actor, eventId: string, now: Date): P
     access,
     rows.map(({ id }) => id),
   )
+  const paragraph = await loadParagraph(db(), event)
   return {
     eventId,
     meetingId: isSmallMeeting(event) ? (await db().meeting.findFirstOrThrow({ where: { eventId } })).id : null,
@@ -91,7 +110,8 @@ export async function loadUnitTable(actor: Actor, eventId: string, now: Date): P
     known: peopleByUnit(knowledge, rows),
     units: may.invite ? knowledge.units.map(({ name }) => name) : [],
     groups: may.invite ? knowledge.groups.map(({ name, units }) => ({ name, units })) : [],
-    paragraph: await loadParagraph(db(), event),
+    paragraph,
+    differences: paragraph?.differs ? await loadDifferences(actor, paragraph.text, rows) : null,
     rounds: Object.fromEntries(rounds),
   }
 }

@@ -140,7 +140,7 @@ it("leaves no second person and tells nobody when a misspelled name is corrected
 })
 
 it("keeps the doubtful words of a new meeting's paragraph for the table", async () => {
-  const { table, paste, event } = await call("区财政局、市监局及有关企业负责人")
+  const { table, paste, event } = await call("区财政局、市监局及有关企业负责人", "学习\n审计（汇报单位：区审计局）")
   const { text, reading } = await loadOpenParagraph(office.admin, await table(), MONDAY)
   expect(reading.proposals).toMatchObject([
     { doubt: "unit", options: [{ unit: "区市场监督管理局", askedFor: "负责人" }, { unit: "市监局" }] },
@@ -158,7 +158,7 @@ it("repeats the paragraph with the meeting", async () => {
 })
 
 it("seats an added unit, tells it alone, and says that the paragraph differs", async () => {
-  const { eventId, event, day, rowsOf, change, place } = await call(
+  const { eventId, event, day, table, rowsOf, change, place } = await call(
     "区财政局、区教育局负责人",
     "一、通报情况（区财政局汇报）",
   )
@@ -172,6 +172,8 @@ it("seats an added unit, tells it alone, and says that the paragraph differs", a
   )
   expect((await recipients()).map(({ participationId }) => participationId)).toContain(added.id)
   expect([await isNoticeOutdated(event), (await loadParagraph(db(), event)).differs]).toEqual([false, true])
+  accepted(await change({ kind: "remove", ...(await place("区教育局")) }))
+  expect((await table()).differences).toEqual({ onlyInTable: ["区审计局负责人"], onlyInText: ["区教育局负责人"] })
   accepted(
     await checkInPlaces(office.admin, { eventId, ids: [added.id], isPresent: true }, new Date(`${day}T10:00+08:00`)),
   )

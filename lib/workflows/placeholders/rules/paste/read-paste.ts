@@ -1,7 +1,7 @@
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { PlaceChange } from "../../schema/changes"
-import type { Invitation, Mention, Proposal, SourceLine, Span } from "../../schema/paste"
+import type { Invitation, Mention, ParagraphDifferences, Proposal, SourceLine, Span } from "../../schema/paste"
 import { readAttendees, spansWith } from "./attendees"
 import type { ReplyRow } from "./draft"
 import type { Lookup } from "./lookup"
@@ -136,4 +136,22 @@ export function readPaste(text: string, table: Table, lookup: Lookup, kind?: Pas
   const paragraph = readParagraph(lines, fresh, lookup)
   const isParagraph = paragraph.isLikely && unused(paragraph) < unused(readReplies(lines, fresh, lookup))
   return readPaste(text, table, lookup, isParagraph ? "paragraph" : "replies")
+}
+
+/** Whom only the table invites, and whom only the paragraph calls. Words that are in doubt count for neither. */
+export function compareWithParagraph(text: string, rows: readonly ReplyRow[], lookup: Lookup): ParagraphDifferences {
+  const { mentions } = readAttendees(splitLines(text), lookup)
+  const paired = pairWithRows(rows, mentions)
+  const agreeing = paired.map((row, at) => {
+    const askedFor = mentions[at]?.readings[0].askedFor
+    return askedFor && row?.askedFor !== askedFor ? undefined : row
+  })
+  const place = ({ unit, askedFor }: Pick<Invitation, "unit" | "askedFor">): string =>
+    /^\p{sc=Latin}/u.test(askedFor) ? `${unit} ${askedFor}` : unit + askedFor
+  return {
+    onlyInTable: rows.filter((row) => !agreeing.includes(row)).map((row) => (row.isUnitPlace ? place(row) : row.name)),
+    onlyInText: mentions
+      .filter(({ doubt }, at) => !doubt && !agreeing[at])
+      .map(({ readings: [first] }) => first.person?.name ?? place(first)),
+  }
 }
