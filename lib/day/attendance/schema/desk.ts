@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { idInput, isoDay } from "@/lib/core/events/schema"
-import { GUEST_LIST_LIMITS, newcomerInput, type ReplyState } from "@/lib/core/guest-list/schema"
+import { GUEST_LIST_LIMITS, newcomerInput, ownReplyInput, type ReplyState } from "@/lib/core/guest-list/schema"
 
 /** `ids`: one person, or a party. `isHere` false takes a check-in back. */
 export const deskCheckInInput = z.object({
@@ -15,7 +15,21 @@ export const deskCheckInInput = z.object({
 
 export const helperCheckInInput = z.object({ id: idInput, isHere: z.stringbool() })
 
-export const walkInInput = newcomerInput.omit({ phone: true }).extend({ eventId: idInput, day: isoDay })
+/** `isBeyondLimit`: the desk admits them although the event is full. */
+export const walkInInput = newcomerInput.omit({ phone: true }).extend({
+  eventId: idInput,
+  day: isoDay,
+  answers: ownReplyInput.shape.answers.optional(),
+  isBeyondLimit: z.boolean().optional(),
+})
+
+type Labelled = { readonly id: string; readonly label: string }
+
+/** What the form for a walk-in asks: the day's sessions that people choose, and whether to pass the event's limit. */
+export type WalkInOffer = {
+  readonly choices: readonly (Labelled & { readonly options: readonly (Labelled & { readonly note: string })[] })[]
+  readonly reachedLimit: number | null
+}
 
 /** Somebody as the front desk sees them on one day. */
 export type DeskLine = {

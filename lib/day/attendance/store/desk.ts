@@ -6,6 +6,7 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
+import { countFreePlaces } from "@/lib/core/guest-list/store/event-limit"
 import { addNewcomer } from "@/lib/core/guest-list/store/newcomer"
 import { writeAnswers } from "@/lib/core/guest-list/store/write"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
@@ -114,7 +115,7 @@ export const checkInAsHelper = (
     return written.ok && isHere ? admitArrivals(following, day, [id]) : written
   })
 
-/** Adds somebody to the list for this day, also beyond the event's limit, and checks them in. */
+/** Adds somebody to the list for this day, with their choices, and checks them in. Refusals: walk_in_listed, walk_in_beyond_limit. */
 export const addWalkIn = (
   actor: Actor,
   input: z.output<typeof walkInInput>,
@@ -128,9 +129,15 @@ export const addWalkIn = (
     const person = { name: equalsIgnoringCase(name), ...(unit && { unit }) }
     if ((await tx.participation.count({ where: { eventId: event.id, person, ...ON_LIST } })) > 0)
       return refuse({ code: "walk_in_listed", name })
+    if (!input.isBeyondLimit && (await countFreePlaces(tx, event.id)) <= 0)
+      return refuse({ code: "walk_in_beyond_limit" })
     await raiseDraft(tx, event.id)
     const absentDays = eventDays(event).flatMap(({ iso }) => (iso === day ? [] : iso))
-    const added = await addNewcomer(writing, { name, unit, email, phone: "" }, { reply: "COMING", absentDays })
+    const added = await addNewcomer(
+      writing,
+      { name, unit, email, phone: "" },
+      { reply: "COMING", absentDays, answers: input.answers },
+    )
     if (!added.ok) return added
     const written = await writeCheckIns(writing, day, [added.value], true)
     const seated = written.ok ? await seatArrivals(writing, day, [added.value]) : written

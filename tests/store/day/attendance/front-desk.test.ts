@@ -3,6 +3,7 @@ import { GET as helperDesk, POST as postToDesk } from "@/app/p/[link]/desk/route
 import { GET as ownSheet } from "@/app/p/[link]/tasks/route"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { deskFor } from "@/lib/day/attendance/queries/desk"
+import { loadWalkInOffer } from "@/lib/day/attendance/queries/walk-in"
 import { checkInCode } from "@/lib/day/attendance/rules/codes"
 import { findAtDesk } from "@/lib/day/attendance/rules/desk"
 import { printBadges } from "@/lib/day/attendance/store/badges"
@@ -204,4 +205,22 @@ test("a helper who is not on the list is found at the desk, and has a badge", as
   ])
   const person = await idOf("Uma Vale")
   accepted(await printBadges(actor, eventId, { person, order: "name" }, { now: MORNING, locale: "en" }))
+})
+
+test("a walk-in chooses among the day's sessions, and passes the event's limit only if the desk says so", async () => {
+  const { eventId, door, openForm, byIds, table } = await frontDesk()
+  await openForm({ places: 2 })
+  const walkIn = (more) =>
+    editPlan(addWalkIn)(door, { eventId, day: THURSDAY, name: "Ida Moss", unit: "", email: "", ...more }, MORNING)
+  expect(await walkIn({})).toMatchObject({ refusal: { code: "walk_in_beyond_limit" } })
+  accepted(await walkIn({ isBeyondLimit: true, answers: await byIds({ Workshop: "Coins" }) }))
+  expect((await table())["Ida Moss"]).toMatchObject({ Reply: "Coming", Workshop: "Coins" })
+  const offered = async (day) => (await loadWalkInOffer(await deskFor(door, eventId, day, MORNING, "en"), "en")).choices
+  expect((await offered(THURSDAY)).map(({ label, options }) => [label, options.map((option) => option.label)])).toEqual(
+    [
+      ["Workshop", ["Maps", "Coins"]],
+      ["Dinner", ["Yes"]],
+    ],
+  )
+  expect(await offered(FRIDAY)).toEqual([])
 })

@@ -4,14 +4,14 @@ import { useTranslations } from "next-intl"
 import { type FormEvent, type ReactElement, useRef, useState } from "react"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { FormDialog } from "@/components/ui/action-form"
-import { TextField } from "@/components/ui/field"
+import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { Segmented } from "@/components/ui/segmented"
 import { useToast } from "@/components/ui/toasts"
 import { useAction } from "@/components/ui/use-action"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { findAtDesk, isAwaited } from "@/lib/day/attendance/rules/desk"
-import type { DeskLine } from "@/lib/day/attendance/schema/desk"
+import type { DeskLine, WalkInOffer } from "@/lib/day/attendance/schema/desk"
 import { deskCheckInAction, walkInAction } from "./actions"
 import { DeskRow } from "./desk-row"
 
@@ -23,16 +23,39 @@ const VIEWS = {
 } as const
 type View = keyof typeof VIEWS
 
+function WalkInChoices({ choices, reachedLimit }: WalkInOffer): ReactElement {
+  const t = useTranslations("attendance.desk.walkIn")
+  return (
+    <>
+      {choices.map(({ id, label, options }) => (
+        <SelectField key={id} name={`answers.${id}[]`} label={label}>
+          <option value="">{t("noChoice")}</option>
+          {options.map((option) => (
+            <option key={option.id} value={option.id}>
+              {[option.label, option.note].filter(Boolean).join(" · ")}
+            </option>
+          ))}
+        </SelectField>
+      ))}
+      {reachedLimit === null ? null : (
+        <CheckField name="isBeyondLimit" label={t("beyondLimit", { places: reachedLimit })} />
+      )}
+    </>
+  )
+}
+
 /** Finds people while their name is typed or their badge is scanned. Enter checks in the only match, if that is expected. */
 export function DeskList({
   eventId,
   day,
   lines,
+  offer,
   printsBadges,
 }: {
   eventId: string
   day: string
   lines: readonly DeskLine[]
+  offer: WalkInOffer
   printsBadges: boolean
 }): ReactElement {
   const t = useTranslations("attendance.desk")
@@ -97,6 +120,7 @@ export function DeskList({
           />
           <TextField name="unit" label={t("walkIn.unit")} maxLength={FIELDS.unit.limit} />
           <TextField name="email" type="email" label={t("walkIn.email")} maxLength={FIELDS.email.limit} />
+          <WalkInChoices {...offer} />
         </FormDialog>
       </div>
       <ul className="m-0 list-none p-0">

@@ -8,6 +8,7 @@ import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { dayText } from "@/lib/core/guest-list/rules/words"
 import { deskFor } from "@/lib/day/attendance/queries/desk"
+import { loadWalkInOffer } from "@/lib/day/attendance/queries/walk-in"
 import { isAwaited } from "@/lib/day/attendance/rules/desk"
 import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -32,7 +33,9 @@ export default async function DeskPage({ params, searchParams }: Props) {
     getTranslations("attendance.desk"),
   ])
   const now = clock.now()
-  const { event, membership, day, days, lines } = (await deskFor(actor, eventId, query.day, now, locale)) ?? notFound()
+  const desk = (await deskFor(actor, eventId, query.day, now, locale)) ?? notFound()
+  const { event, membership, day, days, lines } = desk
+  const offer = await loadWalkInOffer(desk, locale)
   const attendees = lines.filter(({ isHelper }) => !isHelper)
   const came = attendees.filter(({ cameAt }) => cameAt !== "").length
   const awaited = attendees.filter(isAwaited).length
@@ -73,7 +76,7 @@ export default async function DeskPage({ params, searchParams }: Props) {
           <Callout tone="amber" title={t("notToday", { day: dayText(day, locale) })} />
         </div>
       )}
-      <DeskList {...{ eventId, day, lines }} printsBadges={mayIssueLinks(actor, membership)} />
+      <DeskList {...{ eventId, day, lines, offer }} printsBadges={mayIssueLinks(actor, membership)} />
     </>
   )
 }
