@@ -39,5 +39,6 @@ export function withHorizon(
     dayAfter(dayOf(fromMinutes(now), zone), bookAhead - 1),
   ].sort()
   const lastDay = daysOfRule(rule, firstDay, horizon)[MOST_SERIES_DATES - 1] ?? horizon
-  return `${rule};UNTIL=${(lastDay > keptDay ? lastDay : keptDay).replaceAll("-", "")}`
+  const [, until = lastDay] = [lastDay, keptDay].sort()
+  return `${rule};UNTIL=${until.replaceAll("-", "")}`
 }
