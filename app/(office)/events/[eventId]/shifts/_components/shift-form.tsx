@@ -62,6 +62,11 @@ function LinkOffer({ page: { meetings, zone }, typed, onLink }: OfferProps): Rea
   return <Callout action={link}>{t("likely", { title: likely.title })}</Callout>
 }
 
+function DeskTick({ shift }: Pick<Props, "shift">): ReactElement {
+  const t = useTranslations("shifts.form")
+  return <CheckField name="opensDesk" label={t("opensDesk")} defaultChecked={shift?.opensDesk} />
+}
+
 function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void }): ReactElement {
   const t = useTranslations("shifts.form")
   const { eventId, zone, facts, meetings } = page
@@ -105,9 +110,7 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
         defaultValue={shift?.post}
       />
       <Suggestions id="rota-posts" texts={facts.shifts.map(({ post }) => post)} />
-      {page.mayOpenDesk ? (
-        <CheckField name="opensDesk" label={t("opensDesk")} defaultChecked={shift?.opensDesk} />
-      ) : null}
+      {page.mayOpenDesk ? <DeskTick shift={shift} /> : null}
       {meetings.length > 0 ? (
         <SelectField
           name="meetingId"
