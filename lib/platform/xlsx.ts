@@ -112,8 +112,8 @@ export async function readLines(file: SpreadsheetFile): Promise<Outcome<string[]
   const rows =
     zip && isWord(zip)
       ? await (await import("./xlsx/word")).readWordRows(zip)
-      : tables.value.flatMap(
-          ({ rows: cells, lines }) => lines?.map((line) => [line]) ?? cells.map((row) => row.map(textOf)),
+      : tables.value.flatMap(({ rows: cells, lines }) =>
+          lines && !/\.csv$/i.test(file.name) ? lines.map((line) => [line]) : cells.map((row) => row.map(textOf)),
         )
   const oneLine = (cell: string): string => storable(cell).replace(/[\r\n]+/g, " ")
   return accept(rows.map((cells) => cells.map(oneLine).join("\t").trimEnd()).filter((line) => line !== ""))

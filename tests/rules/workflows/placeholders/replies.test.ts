@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { readLines } from "@/lib/platform/xlsx"
 import type { ReplyRow } from "@/lib/workflows/placeholders/rules/paste/draft"
 import { lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
 import { unusedWords } from "@/lib/workflows/placeholders/rules/paste/marks"
@@ -227,4 +228,10 @@ Oakfield - probably Sam Cole`
     "Fenwick Auditors leave",
   ])
   expect(unusedWords(lines)).toEqual(["Oakfield - probably Sam Cole"])
+})
+
+test("a form that is saved as CSV is read by its columns", async () => {
+  const bytes = Buffer.from("单位,姓名,是否参加\n教育局,杨丽萍,是\n财政局,马文斌,否\n")
+  const lines = await readLines({ name: "回执.csv", bytes })
+  expect(read(lines.ok ? lines.value.join("\n") : "").proposed).toEqual(["区教育局1 杨丽萍", "区财政局1 leave"])
 })
