@@ -128,6 +128,24 @@ function SaveHint({
   )
 }
 
+type RepeatProps = { day: string; repeating: Repeating; isEdit: boolean; isBooking: boolean }
+
+function RepeatChoice({ day, repeating, isEdit, isBooking }: RepeatProps): ReactElement {
+  const t = useTranslations("smallMeetings.form")
+  return (
+    <div className="mt-3">
+      <RepeatFields
+        day={day}
+        repeat={repeating.repeat}
+        most={MOST_SERIES_DATES}
+        endlessHint={t(isBooking ? "endlessBooking" : "endless", { most: MOST_SERIES_DATES })}
+        mustRepeat={isEdit}
+        onChange={repeating.setRepeat}
+      />
+    </div>
+  )
+}
+
 function ScopePanel({ scope, setScope }: Repeating): ReactElement {
   const t = useTranslations("smallMeetings.form")
   return (
@@ -227,16 +245,7 @@ export function MeetingForm({ start, choices, corrects }: Props) {
           <Panel title={t("whatAndWhen")} padded>
             <WhatAndWhen form={form} errors={errors} dayOff={preview?.dayOff ?? false} change={change} />
             {form.day !== "" && (!corrects || repeating.repeat) ? (
-              <div className="mt-3">
-                <RepeatFields
-                  day={form.day}
-                  repeat={repeating.repeat}
-                  most={MOST_SERIES_DATES}
-                  endlessHint={t(isBooking ? "endlessBooking" : "endless", { most: MOST_SERIES_DATES })}
-                  mustRepeat={Boolean(corrects)}
-                  onChange={repeating.setRepeat}
-                />
-              </div>
+              <RepeatChoice day={form.day} repeating={repeating} isEdit={Boolean(corrects)} isBooking={isBooking} />
             ) : null}
           </Panel>
           <Panel title={t("where")} padded>
