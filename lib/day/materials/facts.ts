@@ -29,9 +29,6 @@ function facts(rows: MaterialRows): MaterialFacts {
   const idsIn = (id: string, wanted: string): string[] =>
     (people.get(id) ?? []).filter(({ role }) => role === wanted).map(({ participationId }) => participationId)
   return {
-    attachedTo: rows.Material.filter(({ id, downloadable }) => downloadable && versions.has(id)).map(
-      ({ meetingId }) => meetingId,
-    ),
     materials: byNumber(rows.Material.filter(({ downloadable }) => !downloadable)).map((row) => ({
       ...row,
       revision: row.revision ?? 0,

@@ -84,6 +84,4 @@ export type Material = {
 export type MaterialFacts = {
   /** Without attachments, of which no copy, deadline or state is kept. */
   readonly materials: readonly Material[]
-  /** The meeting of each attachment. */
-  readonly attachedTo: readonly (string | null)[]
 }

@@ -62,7 +62,9 @@ export default async function MeetingPage({ params }: Params) {
     ) : null
   const actions = (
     <>
-      {isOut || isClosed ? <MeetingStateControl eventId={event.id} meetingId={meetingId} /> : null}
+      {(isOut && (page.hasDayCome || page.phase !== "notBegun")) || isClosed ? (
+        <MeetingStateControl eventId={event.id} meetingId={meetingId} />
+      ) : null}
       <SmallMeetingButtons meetingId={meetingId} lateChange={lateChange} />
     </>
   )

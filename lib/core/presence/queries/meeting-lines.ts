@@ -19,7 +19,7 @@ export function meetingLines(
   { plan: { participants }, presence }: PlanPart & PresenceFacts,
 ): MeetingLine[] {
   const t = wordsFor(locale, "presence.onPage")
-  const categoryWord = wordsFor(locale, "people.category")
+  const categoryWord = wordsFor(locale, "people.many")
   const coming = new Set(comingTo(meeting, participants, withoutBars(presence, [...barredIds]), SEATED_ROLES))
   const away = [...resolveScope(meeting.scopes, participants, SEATED_ROLES)].filter(
     (id) => !coming.has(id) && !barredIds.has(id) && !exclusionAt(presence, id, heldOf(meeting)),

@@ -9,13 +9,12 @@ import { labelOf, materialPath } from "../rules/words"
 /** The papers of the meeting, and afterwards each paper whose numbered copies come back at it. */
 export function meetingLines(
   { actor, membership, event, meeting, locale, phase }: MeetingInput,
-  { materials, attachedTo, plan, presence }: MaterialPart,
+  { materials, plan, presence }: MaterialPart,
 ): MeetingLine[] {
   const t = wordsFor(locale, "materials")
   const own = materials.filter(({ meetingId }) => meetingId === meeting.id)
   const done = own.filter(({ state }) => state === "handedOut").length
   const lacking = done === own.length ? countLacking(own, { ...plan, presence }) : 0
-  const files = attachedTo.filter((id) => id === meeting.id).length
   const maySee = maySeeMaterials(actor, membership)
   const papers: MeetingLine = {
     stage: "before",
@@ -24,13 +23,11 @@ export function meetingLines(
     label: t("title"),
     text:
       own.length === 0
-        ? files > 0
-          ? t("personLines.files", { count: files })
-          : t("onPage.none")
+        ? t("onPage.none")
         : lacking > 0
           ? t("onPage.lacking", { count: lacking })
           : t("onPage.papers", { count: own.length, done }),
-    state: own.length + files === 0 ? "none" : lacking > 0 ? "attention" : done === own.length ? "done" : "open",
+    state: own.length === 0 ? "none" : lacking > 0 ? "attention" : done === own.length ? "done" : "open",
     action: maySee ? { label: t("open"), href: `/events/${event.id}/materials?meeting=${meeting.id}` } : null,
   }
   const returns = materials

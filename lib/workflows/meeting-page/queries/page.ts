@@ -9,6 +9,7 @@ import { barredAt } from "@/lib/core/presence/rules/mandates"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
+import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { asHeld, scopesOf } from "@/lib/session/itineraries/queries/as-held"
@@ -137,6 +138,7 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   const erasedSeats: Record<string, { text: string }> = {}
   for (const { seatId, participationId } of erased?.seating[0]?.seats ?? [])
     erasedSeats[seatId] = { text: erased?.people.find(({ id }) => id === participationId)?.name ?? "" }
-  return { ...access, meeting, phase, isClosed, lines, erasedSeats }
+  const hasDayCome = meeting.from !== null && dayOf(fromMinutes(meeting.from), event.zone) <= dayOf(now, event.zone)
+  return { ...access, meeting, phase, hasDayCome, isClosed, lines, erasedSeats }
 }
 export type MeetingPage = NonNullable<Awaited<ReturnType<typeof meetingPageFor>>>

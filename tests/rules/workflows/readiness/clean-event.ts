@@ -126,7 +126,6 @@ export function cleanEvent() {
   return {
     ...facts,
     seating: [],
-    attachedTo: [],
     materials: [],
     now: NINE - 120,
     event: {

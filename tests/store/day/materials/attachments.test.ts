@@ -196,7 +196,7 @@ describe("a file that is dropped on a meeting", () => {
     await drop(file)
     const access = await eventFor(admin, eventId)
     const input = { ...access, actor: admin, now: pass(), locale: "zh-CN" } as const
-    const [paper] = (await archivePart(input, { materials: [], attachedTo: [] })).papers
+    const [paper] = (await archivePart(input, { materials: [] })).papers
     expect(accepted(await paper.file())).toMatchObject({ fileName: "会场.jpg", bytes: Buffer.from([0xff, 0xd8, 0xff]) })
     const { tables } = await eventFileOf(access.event, true, pass())
     expect(tables).toMatchObject({ Material: [{ downloadable: true }], MaterialFile: [{ name: "会场.jpg", pages: 0 }] })

@@ -3,11 +3,13 @@ import { homeAnswer } from "@/app/_link/home/kept-page"
 import { takeForm } from "@/app/p/[link]/forms/take-form"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
 import { askLeave } from "@/lib/core/leave/store/request"
+import { addAttachment } from "@/lib/day/materials/store/attachments"
 import { db, transaction } from "@/lib/platform/db"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { hasUnsentChange } from "@/lib/workflows/small-meetings/queries/list"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
+import { pdfFile } from "@/tests/store/day/materials/papers"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted } from "@/tests/support/small-office"
 import { statementsOf } from "@/tests/support/statements"
@@ -210,4 +212,17 @@ test("a venue's new name is no move, and only pages and calendars follow it", as
   expect(invitations.Ann).toContain("Harbour House")
   expect(textOf(await open())).toContain("Harbour House")
   expect(textOf(await open())).not.toMatch(/Elm →|was Elm/)
+})
+
+test("a meeting's page counts attendees, leaves files to their panel, and offers the doors on its day", async () => {
+  const { admin, hold, pass } = await weeklyOffice()
+  const { meetingId, eventId } = accepted(await hold({ rule: "" }))
+  accepted(await addAttachment(admin, { eventId, meetingId, agendaItem: "", file: pdfFile(["1"], "Figures.pdf") }))
+  const { lines, hasDayCome } = await meetingPageFor(admin, meetingId, "en", pass())
+  expect.soft(lines.find(({ area }) => area === "people").text).toBe("Attendees 3")
+  expect.soft(lines.find(({ area }) => area === "materials").text).toBe("No confidential or numbered papers")
+  expect([hasDayCome, (await meetingPageFor(admin, meetingId, "en", pass(5 * 1440 - 240))).hasDayCome]).toEqual([
+    false,
+    true,
+  ])
 })

@@ -5,6 +5,7 @@ import type { ReactElement } from "react"
 import { Places } from "@/app/(office)/events/[eventId]/people/units/places"
 import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { ClosedNote } from "@/components/core/meeting-state/closed-note"
+import { LinkButton } from "@/components/ui/button"
 import { CopyButton } from "@/components/ui/copy-button"
 import { More } from "@/components/ui/more"
 import { mayTakeFiles } from "@/lib/core/events/policy"
@@ -60,12 +61,15 @@ export default async function MeetingUnitsPage({
   const { event } = small
   const table = (await loadUnitTable(actor, event.id, clock.now())) ?? notFound()
   const t = await getTranslations("unitTable")
+  const notice = await getTranslations("smallMeetings.notice")
+  const mayInvite = small.mayRun && !table.isClosed && !small.meeting.cancelledAt
   const reminder = await loadUnitReminder(actor, small, clock.now())
   const actions = (
     <>
       <StepButtons area="placeholders" eventId={event.id} />
       {reminder && table.may.name ? <CopyButton label={t("copyReminder")} text={reminder} /> : null}
       {mayTakeFiles(actor) ? <PrintMenu meetingId={meetingId} /> : null}
+      {mayInvite ? <LinkButton href={`/meetings/${meetingId}/edit`}>{notice("addPeople")}</LinkButton> : null}
     </>
   )
   return (
