@@ -36,6 +36,9 @@ const FILTERS = {
 } as const satisfies Record<string, (row: PlaceRow) => boolean>
 type Filter = keyof typeof FILTERS
 
+const isAwaited = ({ name, state, request }: PlaceRow): boolean =>
+  name !== "" && state !== "present" && state !== "leave" && !request
+
 /** `first`: a text that still has something to decide, such as the paragraph of a new meeting. `origin`: where links lead. */
 type Props = { table: Table; first: Pasted | null; origin: string | null; actions: TableActions }
 
@@ -60,9 +63,7 @@ export function UnitTable({ table, first, origin, actions }: Props): ReactElemen
     .map((value) => ({ value, count: rows.filter(FILTERS[value]).length }))
     .filter(({ value, count }) => count > 0 || value === filter)
     .map(({ value, count }) => ({ value, label: t(`filters.${value}`, { count }) }))
-  const awaitedIds = rows
-    .filter(({ name, state, request }) => name !== "" && state !== "present" && state !== "leave" && !request)
-    .map(({ attendeeId }) => attendeeId)
+  const awaitedIds = rows.filter(isAwaited).map(({ attendeeId }) => attendeeId)
   const saveAndClose = async (changes: PlaceChange[]): Promise<void> => {
     if (changes.length === 0 || (await work.save(changes))) setDialog(null)
   }
