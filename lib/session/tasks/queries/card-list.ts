@@ -36,7 +36,7 @@ export type CardList = { readonly key: string } & Readonly<Record<"parts" | "pub
 
 const holderOf = ({ card }: TaskCardMove): string => card.slice(card.indexOf(" ") + 1)
 
-/** `all`: the moves of the list, in their order. */
+/** `all`: the moves of earlier tasks and of the list, in their order. */
 function kindOf(move: TaskCardMove, all: readonly TaskCardMove[]): CardStep["kind"] {
   const { card, from, to } = move
   if (from === null) return all.find((other) => other.card === card) === move ? "make" : "putBack"
@@ -94,9 +94,8 @@ export async function loadCardLists(
 ): Promise<Map<string, CardList>> {
   const wanted = tasks.filter(({ area, kind, status }) => area === "cards" && kind === "OTHER" && status !== "DONE")
   if (wanted.length === 0) return new Map()
-  const history = (await loadCardTaskSteps(eventId, tx)).filter(
-    ({ id, moves }) => moves.length > 0 && wanted.some((task) => task.id === id),
-  )
+  const everyTask = await loadCardTaskSteps(eventId, tx)
+  const history = everyTask.filter(({ id, moves }) => moves.length > 0 && wanted.some((task) => task.id === id))
   const all = history.flatMap(({ moves }) => moves)
   if (all.length === 0) return new Map()
   const meetings = await loadSeatedMeetings(eventId, [...new Set(all.map(({ card }) => meetingOfCard(card)))], tx)
@@ -128,17 +127,29 @@ export async function loadCardLists(
         }
       })
   }
-  const listParts = (steps: readonly TaskCardMove[]): CardPart[] => {
+  const listParts = (steps: readonly TaskCardMove[], earlier: readonly TaskCardMove[]): CardPart[] => {
     const parts = splitIntoParts(netCardMoves(steps))
     return parts
-      .map((moves) => ({ isAccepted: moves.some(isAcceptedMove), meetings: listCards(moves, parts.flat()) }))
+      .map((moves) => ({
+        isAccepted: moves.some(isAcceptedMove),
+        meetings: listCards(moves, [...earlier, ...parts.flat()]),
+      }))
       .filter((part) => part.meetings.length > 0)
       .map((part, at, { length }) => ({ ...part, heading: headingOf(at, length) }))
   }
   return new Map(
     history.map(({ id, moves }) => {
       const published = moves.filter(isPublishedMove)
-      return [id, { key: digestSteps(published), parts: listParts(moves), published: listParts(published) }]
+      const earlier = everyTask
+        .slice(
+          0,
+          everyTask.findIndex((task) => task.id === id),
+        )
+        .flatMap((task) => netCardMoves(task.moves))
+      return [
+        id,
+        { key: digestSteps(published), parts: listParts(moves, earlier), published: listParts(published, earlier) },
+      ]
     }),
   )
 }

@@ -233,3 +233,11 @@ test.each([
     expect(await tasks()).toMatchObject([{ needsAccepting }])
   },
 )
+
+test("a card that a finished task took away is put back, and not made anew", async () => {
+  const { leave, comeBack, tasks, untold } = await cardDesk("")
+  await leave("赵四")
+  await db().task.updateMany({ where: { id: (await tasks())[0].id }, data: { status: "DONE" } })
+  await comeBack("赵四")
+  expect(await untold()).toContain("赵四：将撤下的桌牌放回")
+})
