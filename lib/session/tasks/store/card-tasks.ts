@@ -113,13 +113,20 @@ async function raise({ tx, actor, event, now }: Writing, planned: readonly CardT
   return accept(ids)
 }
 
+/** `raise`, outside the step for undo. */
+async function raiseUnnoted(writing: Writing, tasks: readonly CardTask[]): Promise<Outcome<null>> {
+  const raised = tasks.length > 0 ? await unnoted(writing.tx, () => raise(writing, tasks)) : accept(null)
+  return raised.ok ? accept(null) : raised
+}
+
 /** Raises no new task that nobody would own. */
 async function raiseForOwners(writing: Writing, subject: Named, cards: readonly CardsToMove[]): Promise<Outcome<null>> {
   const { tx, event, now } = writing
   const all = await planCardTasks({ event, now, subject, cards }, subject.id ? "move" : "reseat", tx)
-  const tasks = all.filter(({ owner, openIds }) => owner !== null || openIds.length > 0)
-  const raised = tasks.length > 0 ? await unnoted(tx, () => raise(writing, tasks)) : accept(null)
-  return raised.ok ? accept(null) : raised
+  return raiseUnnoted(
+    writing,
+    all.filter(({ owner, openIds }) => owner !== null || openIds.length > 0),
+  )
 }
 
 /** Asks the owner of the printed cards to change those of places that have a new holder. Callers check permissions. */
@@ -156,9 +163,7 @@ export const raiseCardTasksForSeats = (writing: Writing, cards: readonly CardsTo
 
 /** Tells the owners of printed cards of the moves that have waited for this `plan`. Callers check permissions. */
 export async function publishCardMoves(writing: Writing, plan: PlanSnapshot): Promise<Outcome<null>> {
-  const tasks = await planPublishedCardTasks(writing, plan)
-  const raised = tasks.length > 0 ? await unnoted(writing.tx, () => raise(writing, tasks)) : accept(null)
-  return raised.ok ? accept(null) : raised
+  return raiseUnnoted(writing, await planPublishedCardTasks(writing, plan))
 }
 
 /** The tasks for moving the name cards, and for putting them back. Keeps their ids. Whoever moves the cards at once needs none. */
