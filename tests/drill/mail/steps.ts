@@ -10,6 +10,9 @@ import { noticeInput, noticeSettingsInput } from "@/lib/core/notices/schema"
 import { remindOpen } from "@/lib/core/notices/store/remind"
 import { saveNoticeSettings } from "@/lib/core/notices/store/rounds"
 import { sendNotice } from "@/lib/core/notices/store/send"
+import { addAttachmentInput } from "@/lib/day/materials/schema/attachments"
+import { addAttachment } from "@/lib/day/materials/store/attachments"
+import { tellAttachments } from "@/lib/day/materials/store/tell-attachments"
 import type { UserActor } from "@/lib/kernel/actor"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { db, transaction } from "@/lib/platform/db"
@@ -18,6 +21,7 @@ import { inviteEverybody } from "@/lib/session/invitations/store/send"
 import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
 import { announceNewTasks } from "@/lib/session/tasks/store/remind"
+import { mailLink } from "@/lib/workflows/account-mail/store/mail-link"
 import { tellNewAddress } from "@/lib/workflows/links/store/end-all"
 import { reminderInput, testMailInput } from "@/lib/workflows/mailings/schema"
 import { saveReminder } from "@/lib/workflows/mailings/store/reminders"
@@ -93,6 +97,17 @@ export const EVENT_STEPS: Readonly<Record<string, Step>> = {
   async calendar(scene) {
     await changeNoticeRules(scene, { invitations: true })
     must("invitations", await inviteEverybody(scene.admin, { eventId: scene.event.id }, scene.now))
+  },
+  async account({ admin }) {
+    const user = await db().user.findUniqueOrThrow({ where: { id: admin.id } })
+    await transaction((tx) => mailLink(tx, admin, { ...user, email: "me@example.org" }, "invitation"))
+  },
+  async attachment({ admin, event, reader, now }) {
+    const { meetingId } = await db().invitation.findFirstOrThrow({ where: { participationId: reader.id } })
+    const place = { eventId: event.id, meetingId }
+    const file = new File(["%PDF-1.4\n%%EOF\n"], "Agenda · 议程.pdf")
+    must("attachment", await addAttachment(admin, addAttachmentInput.parse({ ...place, agendaItem: "", file })))
+    must("message", await tellAttachments(admin, place, now))
   },
   move: (scene) => changeMeeting(scene, "move"),
   cancel: (scene) => changeMeeting(scene, "cancel"),
