@@ -1,7 +1,7 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
-import { type FormEvent, useEffect, useMemo, useRef, useState } from "react"
+import { type FormEvent, type ReactNode, useEffect, useMemo, useRef, useState } from "react"
 import { HowCounted } from "@/components/core/office/how-counted"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
@@ -55,6 +55,26 @@ function Reading({ read, words }: { read: ReadLine; words: PartWords }) {
   )
 }
 
+type MeetingChoiceProps = Pick<Scene, "meetings"> & { id: string | null; onChoose: (id: string) => void }
+
+/** Ties the task to a meeting, where the event has several. */
+function MeetingChoice({ meetings, id, onChoose }: MeetingChoiceProps): ReactNode {
+  const t = useTranslations("tasks")
+  const offered = meetings.filter(({ cancelled }) => !cancelled)
+  if (offered.length < 2) return null
+  return (
+    <SelectField
+      label={t("fields.meeting")}
+      value={id ?? ""}
+      onChange={({ target }) => onChoose(target.value)}
+      className="max-w-md"
+    >
+      <option value="">{t("wholeEvent")}</option>
+      {namedOptions(offered.map((meeting) => ({ id: meeting.id, name: meeting.title })))}
+    </SelectField>
+  )
+}
+
 /** Adds a task from one line, and shows what it has understood while it is typed. */
 export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }) {
   const t = useTranslations("tasks")
@@ -71,7 +91,6 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
   const read = readTaskLine(line, { ...scene, staff, now: new Date(Date.now() + ahead) }, chosen)
   const { task, ownerContact, dueWords, questions, unknown, unreadTimes } = read
   const owner = staff.find(({ id }) => id === task.ownerId)
-  const offered = meetings.filter(({ cancelled }) => !cancelled)
   const clear = () => {
     setLine("")
     setChosen({})
@@ -146,17 +165,13 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
         ) : null}
         {hasFailed ? <span className="text-seal">● {t("line.peopleFailed")}</span> : null}
       </output>
-      {line !== "" && offered.length > 1 ? (
-        <SelectField
-          label={t("fields.meeting")}
-          value={task.meetingId ?? ""}
-          onChange={({ target }) => setChosen({ ...chosen, meeting: target.value })}
-          className="max-w-md"
-        >
-          <option value="">{t("wholeEvent")}</option>
-          {namedOptions(offered.map(({ id, title }) => ({ id, name: title })))}
-        </SelectField>
-      ) : null}
+      {line === "" ? null : (
+        <MeetingChoice
+          meetings={meetings}
+          id={task.meetingId}
+          onChoose={(meeting) => setChosen({ ...chosen, meeting })}
+        />
+      )}
       <HowCounted steps={read.dueSteps} />
       {unreadTimes.length > 0 ? (
         <fieldset aria-label={t("line.keepUnread")} className="m-0 border-0 p-0">
