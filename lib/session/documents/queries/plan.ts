@@ -14,6 +14,7 @@ import { withErased } from "@/lib/session/itineraries/rules/erased"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planOfRelease } from "../rules/release-plan"
 import type { DocumentInput } from "../schema"
+import { withPresentNames } from "./present-names"
 
 export type PlanToPrint = {
   access: EventAccess
@@ -67,10 +68,10 @@ async function versionToPrint(
   if (!row?.number) return refuse({ code: "no_such_version" })
   const published = await storedPlan(db(), row)
   const later = { eventId, status: "PUBLISHED", number: { gt: row.number } } as const
-  // Lists for the doors name those who have registered since the newest version.
-  const takesNewcomers =
+  // Lists for the doors name those who have registered, or taken over a place, since the newest version.
+  const isLive =
     hasGuestList(access.event) && (wanted === "latest" || (await db().planVersion.count({ where: later })) === 0)
-  const plan = takesNewcomers ? await withNewcomers(db(), access.event, published) : published
+  const plan = isLive ? await withNewcomers(db(), access.event, await withPresentNames(eventId, published)) : published
   return accept({ access, plan: await withoutTakenOff(access.event, plan), version: row.number, release: null })
 }
 

@@ -1,6 +1,6 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { isArchived } from "@/lib/core/events/queries/closed"
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { PLAN_AREAS } from "@/lib/core/undo-steps/schema"
 import type { Actor } from "@/lib/kernel/actor"
@@ -96,6 +96,10 @@ export async function listChanges(
   const submittedKeys = submitted ? null : await loadSubmittedKeys(event, published, now)
   const personIds = changes.flatMap(({ parts }) => parts.flatMap(({ kind, id }) => (kind === "person" ? id : [])))
   const newcomerIds = new Set(await loadNewcomerIds(db(), event, published.snapshot, personIds))
+  const isRenaming = ({ kind, id }: Part): boolean => {
+    const [was, is] = [pair.people.was.get(id), pair.people.is.get(id)]
+    return kind === "person" && was !== undefined && is !== undefined && was.name !== is.name
+  }
   const late = wordsFor(locale, "lateChange")
   const wording: Wording = {
     t: wordsFor(locale, "review"),
@@ -119,7 +123,7 @@ export async function listChanges(
       ...offer,
       sentences: named.slice(0, NAMED).map((part) => describePart(pair, part, wording)),
       more: Math.max(0, named.length - NAMED),
-      hasNewcomer: parts.some(({ id }) => newcomerIds.has(id)),
+      isOnLiveList: parts.some(({ id }) => newcomerIds.has(id)) || (hasGuestList(event) && parts.every(isRenaming)),
       wasHeld: parts.some((part) => !isAnswer(part) && heldKeys.includes(keyOf(part.kind, part.id))),
       isSubmitted: parts.some(({ kind, id }) => submittedKeys?.has(keyOf(kind, id)) ?? true),
       byNames: [...new Set([...authorsOf(offer.changeIds), ...own.map(({ byName }) => byName)])],

@@ -12,8 +12,8 @@ export type Offered = Pick<PendingChange, "key" | "needs"> & {
   readonly isAnswer: boolean
   /** It adds, moves or cancels a meeting. */
   readonly isMove: boolean
-  /** It adds somebody who reads the published schedule already, and so must hear of changes to it. */
-  readonly hasNewcomer?: boolean
+  /** On a guest list, it adds somebody who reads the published schedule already, or gives a place another name. Both count without a version. */
+  readonly isOnLiveList?: boolean
   /** An earlier review has held it back. Answers count already, so they are offered again. */
   readonly wasHeld: boolean
   /** The version that waits for its check has some of it. */
@@ -55,7 +55,7 @@ export function heldAtFirst(changes: readonly Offered[], only?: string): string[
   const isWanted = (change: Offered): boolean =>
     change.isSubmitted ||
     [...change.meetingIds, ...change.changeIds].includes(only) ||
-    (!change.wasHeld && (goesAlong(change) || (change.hasNewcomer === true && !change.isMove)))
+    (!change.wasHeld && (goesAlong(change) || (change.isOnLiveList === true && !change.isMove)))
   // A late change that needs an edit of the draft waits until the user ticks that.
   return isForPlan
     ? releasing(changes, keysOf(changes), keysOf(changes.filter(isWanted)))

@@ -69,6 +69,27 @@ test("a registrant has the published schedule at once, and a review for another 
   expect((await mails(TOM)).at(-1).subject).toBe("[Forum] New time: Keynote")
 })
 
+test("a guest's new name is printed at once, and a review for another change takes it along", async () => {
+  const { send, confirm, actor, eventId, event, publish } = await registering()
+  await send("Tom Reed", TOM, { answers: { Workshop: "Maps" }, "guest0.name": "Sam Reed" })
+  await confirm(TOM)
+  await publish()
+  await db().person.updateMany({ where: { name: "Sam Reed" }, data: { name: "Tina Vale" } })
+  const keynote = await db().meeting.findFirstOrThrow({ where: { title: "Keynote" } })
+  await db().meeting.update({ where: { id: keynote.id }, data: { startsAt: addHours(keynote.startsAt, -1) } })
+  await raiseDraft(db(), eventId)
+
+  const { plan } = accepted(await planToPrint(actor, eventId, "latest"))
+  expect(plan.people.map(({ name }) => name).filter((name) => /Reed|Vale/.test(name))).toEqual([
+    "Tom Reed",
+    "Tina Vale",
+  ])
+  expect(plan.meetings.find(({ id }) => id === keynote.id).startsAt).toBe(keynote.startsAt.toISOString())
+  const changes = await listChanges(await event(), NOW, "en")
+  expect(changes).toHaveLength(2)
+  expect(heldAtFirst(changes, keynote.id)).toEqual([])
+})
+
 test("a registration leaves nothing to publish, and the registrant and their guest are on the printed lists", async () => {
   const { send, confirm, actor, eventId, event } = await registering()
   await send("Tom Reed", TOM, { answers: { Workshop: "Maps" }, "guest0.name": "Sam Reed" })
