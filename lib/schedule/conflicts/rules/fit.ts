@@ -4,6 +4,7 @@ import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { roomIdsOf, roomToApprove } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPause, kindRules } from "@/lib/core/meetings/schema/kinds"
+import { isAssumedLayout } from "@/lib/core/venues/rules/assumed-layout"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Confirmation, Finding } from "../schema"
 import { dayOff } from "./day-off"
@@ -68,8 +69,9 @@ function roomFindings(
   const found: Finding[] = []
   const { layout } = seatsOf(main, meeting.layout)
   const capacity = seatsIn(rooms, meeting.layout)
-  // Without a capacity nothing is known about the size.
-  if (capacity > 0 && people.length > capacity) {
+  // Without a capacity nothing is known about the size. A guessed one gives way to a meal's own tables, whose chairs seating checks.
+  const hasOwnTables = kindRules(meeting.kind).meal === "isMeal" && !meeting.freeSeating
+  if (capacity > 0 && !(hasOwnTables && isAssumedLayout(layout)) && people.length > capacity) {
     const data = { kind: "room_too_small", roomId: main.id, layout, capacity, expected: people.length } as const
     found.push(makeFinding(data, { ...when, people: idsOf(people, prepared.roster) }, prepared))
   }

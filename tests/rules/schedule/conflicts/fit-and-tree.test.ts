@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { meeting, room, who } from "./plans"
+import { meeting, planOf, room, who } from "./plans"
 import { told } from "./told"
 
 const slow = (id: string, setUpMinutes: number, clearAwayMinutes: number) =>
@@ -145,4 +146,15 @@ describe("会中会", () => {
       ["child_outside_parent 1/2 60 p"],
     ],
   ])("%s", (_, meetings, more, expected) => expect(told(meetings, more)).toEqual(expected))
+})
+
+test.each([
+  ["Assumed capacity", { kind: "MEAL" }, false],
+  ["Assumed capacity", { kind: "MEAL", freeSeating: true }, true],
+  ["Assumed capacity", {}, true],
+  ["Banquet", { kind: "MEAL" }, true],
+])("only a seated meal overrules a guessed capacity: %s, %o", (layout, more, isTooSmall) => {
+  const rooms = [room("A", { capacity: 1, layouts: [{ layout, capacity: 1 }] })]
+  const found = findConflicts(planOf([meeting("a", "19:00-21:00", "A", "p q", more)], { rooms }))
+  expect(found.some(({ kind }) => kind === "room_too_small")).toBe(isTooSmall)
 })
