@@ -98,6 +98,8 @@ export type Absentee = {
   /** Null: the whole event. */
   readonly part: ReturnType<typeof partOf>
   readonly meetingTitle: string
+  /** When leave for the whole event began, if the event was under way. */
+  readonly beginsAt: Date | null
   readonly substituteName: string
 }
 
@@ -115,7 +117,7 @@ export async function absenteesFor(actor: Actor, eventId: string, now: Date): Pr
   return rows
     .filter(({ id }) => !barred.has(id))
     .map((row) => ({
-      ...pick(row, ["id", "participationId", "substituteName"]),
+      ...pick(row, ["id", "participationId", "substituteName", "beginsAt"]),
       name: row.participation.person.name,
       group: row.participation.group?.name ?? "",
       part: partOf(scopeOf(row)),

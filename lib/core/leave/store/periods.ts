@@ -10,22 +10,25 @@ import { lockPresence } from "@/lib/core/presence/store/say"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { fieldOfInstant, instantOfField, stampOf } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
 import { DATED_LEAVE, standingLeave } from "../queries/periods"
 import { endLeave } from "./request"
 
 type Correction = z.output<typeof correctPeriodInput>
 type Period = { from: Date | null; until: Date | null }
 
-/** 销假: the person is back, and the time until now stays leave. */
+/** 销假: the person is back, and the time until now stays leave. `follow` then runs in the same transaction. */
 export const recordReturn = (
   actor: Actor,
   { eventId, id }: z.output<typeof periodInput>,
   now: Date,
+  follow?: (tx: Tx) => Promise<Outcome<null>>,
 ): Promise<Outcome<unknown>> =>
   inEventAs<unknown>(actor, eventId, mayDecidePresence, async (tx) => {
     const row = await tx.presence.findFirst({ where: { id, participation: { eventId }, ...standingLeave(now) } })
     if (!row) return refuse({ code: "no_such_leave" })
-    return endLeave(tx, actor, { eventId, participationId: row.participationId }, id, now)
+    const ended = await endLeave(tx, actor, { eventId, participationId: row.participationId }, id, now)
+    return ended.ok && follow ? follow(tx) : ended
   })
 
 /** A correction only moves moments of the past: it neither ends a period nor opens it again. */

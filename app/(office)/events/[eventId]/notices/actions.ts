@@ -5,7 +5,7 @@ import { z } from "zod"
 import { chooseChannelsInput } from "@/lib/core/channels/schema"
 import { chooseChannels } from "@/lib/core/channels/store"
 import { decidePresence } from "@/lib/core/leave/store/decide"
-import { correctLeavePeriod, correctListedPeriod, recordReturn } from "@/lib/core/leave/store/periods"
+import { correctLeavePeriod, correctListedPeriod } from "@/lib/core/leave/store/periods"
 import {
   dryRunOf,
   enterAnswerInput,
@@ -22,7 +22,7 @@ import { remindOpen } from "@/lib/core/notices/store/remind"
 import { retryMail } from "@/lib/core/notices/store/retry-mail"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
 import { sendNotice, writeNotice } from "@/lib/core/notices/store/send"
-import { correctPeriodInput, decideInput, periodInput } from "@/lib/core/presence/schema"
+import { correctPeriodInput, decideInput, returnInput } from "@/lib/core/presence/schema"
 import { accept } from "@/lib/kernel/outcome"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
@@ -59,6 +59,7 @@ import { importReplies } from "@/lib/session/unit-receipts/store/import"
 import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/replies"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { findPreviewOfReply } from "@/lib/workflows/late-change/queries/offered"
+import { returnToWork } from "@/lib/workflows/late-change/store/resume-work"
 
 const again = () => refresh()
 
@@ -86,8 +87,8 @@ export const decideAction = formAction(
 )
 export const recordReturnAction = formAction(
   "presence.return",
-  periodInput,
-  editPlan((actor, input) => recordReturn(actor, input, clock.now())),
+  returnInput,
+  editPlan((actor, input) => returnToWork(actor, input, clock.now())),
   again,
 )
 export const correctLeavePeriodAction = formAction(
