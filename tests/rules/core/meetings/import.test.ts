@@ -159,3 +159,40 @@ test("an import says only what its columns say, and keeps persons chosen by hand
   expect([entry?.roomId, entry?.dress, entry?.chairText]).toEqual(["r3", "正装", "团长"])
   expect(entry?.scopes.map(({ kind }) => kind)).toEqual(["CATEGORY", "PERSON"])
 })
+
+describe("names in the closing brackets of an agenda item", () => {
+  const people = [person("s", { name: "沈若兰" }), person("a", { name: "安秉公" }), person("w", { name: "王伟" })]
+  const nameOf = (id: string) => people.find((own) => own.id === id).name
+  const withAgenda = (agenda: string) => {
+    const rows = [
+      ["编号", "会议名称", "日期", "开始", "结束", "议程"],
+      ["1", "甲", "2027-01-12", "8:00", "9:00", agenda],
+    ]
+    return readScheduleTables([{ sheet: "日程", rows }], { ...context, roster: { groups: [], participants: people } })
+  }
+  const speakers = ({ scopes }) => scopes.filter(({ role }) => role === "SPEAK").map((item) => item.participationId)
+
+  test.each([
+    ["听取政府工作报告（沈若兰）", ["s"]],
+    ["1.听取报告（报告人：沈若兰） 2.听取法院工作报告(安秉公、沈若兰)", ["s", "a"]],
+    ["审议报告（书面）", []],
+    ["审议报告（沈若兰、书面）", []],
+    ["关于接受沈若兰辞职的决定", []],
+  ])("%s has the speakers %o", (agenda, ids) => expect(speakers(withAgenda(agenda).entries[0])).toEqual(ids))
+
+  test("replace those of the former agenda, and leave other speakers", () => {
+    const agenda = [{ title: "听取报告（沈若兰）", minutes: null, speaker: "" }]
+    const stored = { ...meeting("1", "08:00-09:00", "r3", "", { title: "甲", agenda }), scopes: who("s w", "SPEAK") }
+    const after = (text: string) =>
+      speakers(
+        planImport(withAgenda(text), [stored], rooms, ZONE, {
+          nameOf,
+          imported: new Map(),
+          takes: () => true,
+          keptAt: () => [],
+        }).items[0].entry,
+      )
+    expect(after("听取报告（沈若兰）")).toEqual(["s", "w"])
+    expect(after("听取报告（安秉公）")).toEqual(["w", "a"])
+  })
+})

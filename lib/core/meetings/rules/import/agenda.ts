@@ -25,6 +25,21 @@ export const agendaIn = (text: string): Agenda =>
     .filter((title) => title !== "")
     .map((title) => ({ title, minutes: null, speaker: "" }))
 
+/** The brackets that close an item, without a label such as 报告人：. */
+const CLOSING_REMARK = /[(（](?:[^()（）:：]{1,12}[:：])?([^()（）]{2,100})[)）]$/u
+
+/** Who reports on the items: the names of people on the list that stand alone in an item's closing brackets. */
+export function reportersIn(agenda: Agenda, isListed: (name: string) => boolean): string[] {
+  const names = agenda.flatMap(({ title }) => {
+    const parts =
+      CLOSING_REMARK.exec(title)?.[1]
+        ?.split(/[、，,]/u)
+        .map((part) => part.trim()) ?? []
+    return parts.every(isListed) ? parts : []
+  })
+  return [...new Set(names)]
+}
+
 /** An agenda as imports compare and show it. */
 export const agendaText = (agenda: Agenda): string =>
   clauses(

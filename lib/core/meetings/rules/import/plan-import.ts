@@ -13,7 +13,7 @@ import { roomIdsOf } from "../rooms"
 import { sameItem } from "../scope-words"
 import { isSignedUp } from "../sign-ups"
 import { timeWords } from "../summary"
-import { agendaIn, agendaText, withKnownItems } from "./agenda"
+import { agendaIn, agendaText, reportersIn, withKnownItems } from "./agenda"
 import { itemsIn, linkAsBefore, type NameOf, namesText, PEOPLE_PARTS, peoplePartOf } from "./billed"
 import { type ImportedMeeting, partsByHand, saidOf, type Told, withParts } from "./by-hand"
 import { closedRows } from "./closed-rows"
@@ -75,6 +75,18 @@ const dayKey = (title: string, from: number | null, zone: Zone): string =>
 /** A note has spaces where its cell had lines. */
 const bare = (agenda: MeetingPlan["agenda"]): string => agendaText(agenda).replace(/[\s；。，]/gu, "")
 
+/** The `stored` speakers, with those whom a new agenda names in place of those whom the `former` one named. */
+function withNewReporters(
+  stored: ScopeItem[],
+  read: ScopeItem[],
+  former: MeetingPlan["agenda"],
+  nameOf: NameOf,
+): ScopeItem[] {
+  const isReporter = (item: ScopeItem): boolean =>
+    reportersIn(former, () => true).includes(namesText([item], nameOf)) || read.some((other) => sameItem(item, other))
+  return [...stored.filter((item) => !isReporter(item)), ...read]
+}
+
 /**
  * Completes an entry from the plan. An import changes only the columns it has; people added by hand stay as long as the
  * related text does.
@@ -109,10 +121,12 @@ function completed(
   }
   const linked = linkAsBefore(entry.scopes, found.scopes, nameOf)
   const isSameText = { scope: whole.scopeText === found.scopeText, chair: whole.chairText === found.chairText }
+  const hasNewAgenda = bare(whole.agenda) !== bare(found.agenda)
   const scopes = PEOPLE_PARTS.flatMap((part): ScopeItem[] => {
     const stored = itemsIn(found.scopes, part)
-    if (!has(part)) return stored
     const read = itemsIn(linked, part)
+    if (!has(part))
+      return part === "speaker" && hasNewAgenda ? withNewReporters(stored, read, found.agenda, nameOf) : stored
     if (part === "speaker" || part === "moderator" || !isSameText[part]) return read
     const byHand = stored.filter((item) => item.kind === "PERSON" && !isSignedUp(item))
     return [...read, ...byHand.filter((item) => !read.some((other) => sameItem(item, other)))]

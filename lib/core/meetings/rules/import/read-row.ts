@@ -8,14 +8,14 @@ import { LONGEST_AGENDA_ITEM, LONGEST_DESCRIPTION, LONGEST_TRACK, MOST_AGENDA_IT
 import { type KindNames, kindFromWords, kindOfTitle } from "../../schema/kinds"
 import { roomsIn } from "../places"
 import type { ScopeRoster } from "../scope"
-import { agendaIn } from "./agenda"
+import { agendaIn, reportersIn } from "./agenda"
 import { changeIn } from "./changed"
 import type { DaySense, GivenDays } from "./day-sense"
 import { delegationsOfRow, titleOfDelegation } from "./each-delegation"
 import type { ScheduleField } from "./fields"
 import { findRoom } from "./find-room"
 import type { MeetingRecord } from "./row-parts"
-import { readPeople, tellPeople } from "./row-people"
+import { listedNames, readPeople, tellPeople } from "./row-people"
 import type { Tell, TimeContext } from "./row-reader"
 import { type Above, readRowTime } from "./row-time"
 import type { Place, ScheduleEntry, ScheduleProblem, SheetRecord } from "./schema"
@@ -178,7 +178,9 @@ export function readScheduleRow(
   const [venue, roomText] = isBlank(record.cells.room) ? ["", ""] : [text("venue"), text("room")]
   const scopeText = text("scope")
   const chairText = text("chair")
-  const people = { scope: scopeText, chair: chairText, speaker: text("speaker"), moderator: text("moderator") }
+  const agenda = text("agenda") === "" ? [] : agendaIn(textOf(record.cells.agenda))
+  const speaker = text("speaker") || reportersIn(agenda, (name) => listedNames(context.roster).has(name)).join("、")
+  const people = { scope: scopeText, chair: chairText, speaker, moderator: text("moderator") }
   const choose = asks && ((namesakes: ScopeRoster["participants"]) => asks.person(place, title, namesakes))
   const scopes = readPeople(people, context.roster, choose)
   const where = UNDECIDED.test(roomText) ? "" : roomText
@@ -197,7 +199,6 @@ export function readScheduleRow(
     return { title: titleOfDelegation(title, name), roomId: own?.[0] ?? null, scopeText: name, scopes: items }
   })
   tellPeople(scopes, tell)
-  const agenda = text("agenda") === "" ? [] : agendaIn(textOf(record.cells.agenda))
   if (agenda.length > MOST_AGENDA_ITEMS || agenda.some((item) => item.title.length > LONGEST_AGENDA_ITEM))
     tell("text_too_long", "agenda", { limit: LONGEST_AGENDA_ITEM })
   const code = numbered(text("code"), record.part ?? 0)

@@ -13,6 +13,8 @@ type Choose = (namesakes: ScopeRoster["participants"]) => string | undefined
 
 const knownScopes = oncePer((_: ScopeRoster) => new Recent<MeetingScopes>(2000))
 
+export const listedNames = oncePer(({ participants }: ScopeRoster) => new Set(participants.map(({ name }) => name)))
+
 function parsePeople({ scope, chair, speaker, moderator }: PeopleTexts, roster: ScopeRoster): MeetingScopes {
   const own = meetingScopes(scope, chair, roster)
   const speakers = parseScope(speaker, roster, "SPEAK")
