@@ -183,7 +183,7 @@ describe("names in the closing brackets of an agenda item", () => {
   test("replace those of the former agenda, and leave other speakers", () => {
     const agenda = [{ title: "听取报告（沈若兰）", minutes: null, speaker: "" }]
     const stored = { ...meeting("1", "08:00-09:00", "r3", "", { title: "甲", agenda }), scopes: who("s w", "SPEAK") }
-    const after = (text: string) =>
+    const importing = (text: string) =>
       speakers(
         planImport(withAgenda(text), [stored], rooms, ZONE, {
           nameOf,
@@ -192,7 +192,7 @@ describe("names in the closing brackets of an agenda item", () => {
           keptAt: () => [],
         }).items[0].entry,
       )
-    expect(after("听取报告（沈若兰）")).toEqual(["s", "w"])
-    expect(after("听取报告（安秉公）")).toEqual(["w", "a"])
+    expect(importing("听取报告（沈若兰）")).toEqual(["s", "w"])
+    expect(importing("听取报告（安秉公）")).toEqual(["w", "a"])
   })
 })
