@@ -7,15 +7,26 @@ import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import { type Occasion, publishedOccasion } from "../rules/as-published"
-import { isAcceptedMove, isPublishedMove, meetingOfCard, netCardMoves, type TaskCardMove } from "../rules/card-moves"
+import {
+  isAcceptedMove,
+  isHallChange,
+  isPublishedMove,
+  meetingOfCard,
+  netCardMoves,
+  type TaskCardMove,
+} from "../rules/card-moves"
 import type { TaskRecord } from "../schema"
 import { loadCardTaskSteps } from "./card-moves"
 
-/** One card. `name` is null for somebody who is no longer on the list, and a seat is null if the hall does not have it. */
+/**
+ * One card, or with `layAll` all cards in the hall that `name` names. `name` is null for somebody who is no longer on the list,
+ * and a seat is null if the hall does not have it.
+ */
 export type CardStep = {
   readonly key: string
-  readonly kind: "move" | "make" | "putBack" | "remove" | "reprint"
+  readonly kind: "move" | "make" | "putBack" | "remove" | "reprint" | "layAll"
   readonly name: string | null
   readonly from: SeatName | null
   readonly to: SeatName | null
@@ -39,6 +50,7 @@ const holderOf = ({ card }: TaskCardMove): string => card.slice(card.indexOf(" "
 /** `all`: the moves of earlier tasks and of the list, in their order. */
 function kindOf(move: TaskCardMove, all: readonly TaskCardMove[]): CardStep["kind"] {
   const { card, from, to } = move
+  if (isHallChange(move)) return "layAll"
   if (from === null) return all.find((other) => other.card === card) === move ? "make" : "putBack"
   if (to === null) return "remove"
   return from === to ? "reprint" : "move"
@@ -49,7 +61,7 @@ async function loadSeatedMeetings(
   eventId: string,
   ids: readonly string[],
   tx: Tx,
-): Promise<(Occasion & { seats: ReadonlyMap<string | null, SeatName> })[]> {
+): Promise<(Occasion & { hall: string; seats: ReadonlyMap<string | null, SeatName> })[]> {
   const plans = await tx.seatingPlan.findMany({
     where: { eventId, meetingId: { in: [...ids] } },
     select: {
@@ -64,9 +76,14 @@ async function loadSeatedMeetings(
     const { id: meetingId, title, startsAt: start, cancelledAt, roomId, room } = plan.meeting
     const place = room ? roomTitle({ name: room.name, venueName: room.venue.name }) : ""
     const drafted = { meetingId, title, start, cancelled: cancelledAt !== null, roomId, room: place, firstDay: "" }
+    const chart = published?.snapshot.seating.find((other) => other.meetingId === meetingId)
+    const hall = published ? hallOfChart(published.snapshot, chart) : undefined
+    // The published names prevail, because the draft may be in another hall already.
+    const seats = [...hallGeometry(layoutOfPlan(plan)).seats, ...(hall ? hallGeometry(hall.description).seats : [])]
     return {
       ...(published ? publishedOccasion(drafted, published.snapshot) : drafted),
-      seats: new Map(hallGeometry(layoutOfPlan(plan)).seats.map((seat) => [seat.id, seatName(seat)])),
+      hall: hall?.name ?? place,
+      seats: new Map(seats.map((seat) => [seat.id, seatName(seat)])),
     }
   })
 }
@@ -108,11 +125,11 @@ export async function loadCardLists(
     const byMeeting = groupedBy(moves, ({ card }): string | null => meetingOfCard(card))
     return meetings
       .filter(({ meetingId, cancelled }) => !cancelled && byMeeting.has(meetingId))
-      .map(({ meetingId, title, start, room, seats }) => {
+      .map(({ meetingId, title, start, room, hall, seats }) => {
         const steps = (byMeeting.get(meetingId) ?? []).map((move) => ({
           key: `${move.card} ${move.from} ${move.part} ${move.isUnpublished}`,
           kind: kindOf(move, ofList),
-          name: names.get(holderOf(move)) ?? null,
+          name: isHallChange(move) ? hall : (names.get(holderOf(move)) ?? null),
           from: seats.get(move.from) ?? null,
           to: seats.get(move.to) ?? null,
           isUnpublished: !isPublishedMove(move),

@@ -9,10 +9,12 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import {
   asPublishedSteps,
   cardKey,
+  isHallChange,
   isPublishedMove,
   meetingOfCard,
   netCardMoves,
   type TaskCardMove,
+  withAddedSteps,
   withDeclinedSteps,
   withUndoneSteps,
 } from "../rules/card-moves"
@@ -78,8 +80,11 @@ export async function loadOpenCardTasks(eventId: string, tx: Tx): Promise<OpenCa
 /** Whether a move concerns a printed card. The others get their seats when they are printed. */
 export async function loadIsPrinted(eventId: string, tx: Tx): Promise<(move: TaskCardMove) => boolean> {
   const printed = await printedCards(eventId, tx)
-  return ({ card, from, to }) =>
-    printed.get(meetingOfCard(card))?.[(from ?? to)?.startsWith("stage/") ? "stage" : "hall"] ?? false
+  return ({ card, from, to }) => {
+    const parts = printed.get(meetingOfCard(card))
+    if (!parts) return false
+    return isHallChange({ card }) || parts[(from ?? to)?.startsWith("stage/") ? "stage" : "hall"]
+  }
 }
 
 /** `starts`: of the task's meetings, in milliseconds. */
@@ -120,7 +125,11 @@ function describeTask(
   const meetingIds = [...new Set([...moved].map(meetingOfCard))]
   return {
     meetingId: meetingIds.length === 1 ? (meetingIds[0] ?? null) : null,
-    title: say((t) => t(`onChange.cards.${way}`, { name, meetings: meetingIds.length, cards: moved.size })),
+    title: say((t) =>
+      [...moved].some((card) => isHallChange({ card }))
+        ? t("onChange.cards.newHall", { meetings: meetingIds.length })
+        : t(`onChange.cards.${way}`, { name, meetings: meetingIds.length, cards: moved.size }),
+    ),
     ...findDeadline(
       meetingIds.map((id) => starts.get(id) ?? null),
       now,
@@ -168,7 +177,7 @@ export async function planCardTasks(cause: Cause, way: Way, tx: Tx): Promise<Car
       ? withDeclinedSteps(before, added)
       : earlier.some(({ id }) => undoneIds.includes(id))
         ? withUndoneSteps(before, added)
-        : [...before, ...added]
+        : withAddedSteps(before, added)
     const moved = findMoved(steps, isPrinted)
     return {
       key,

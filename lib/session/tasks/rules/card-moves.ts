@@ -14,6 +14,26 @@ export const cardKey = (meetingId: string, participationId: string): string => `
 
 export const meetingOfCard = (card: string): string => card.slice(0, card.indexOf(" "))
 
+/** Stands for the person in the step that lays all cards of a meeting in its new hall. Its `from` and `to` are hall ids. */
+export const ALL_CARDS = "*"
+
+export const isHallChange = ({ card }: Pick<TaskCardMove, "card">): boolean => card.endsWith(` ${ALL_CARDS}`)
+
+const findNewHalls = (steps: readonly TaskCardMove[]): Set<string> =>
+  new Set(steps.filter(isHallChange).map(({ card }) => meetingOfCard(card)))
+
+/** A task's steps with the `added` ones. A new hall ends the published steps of its meeting. */
+export function withAddedSteps(steps: readonly TaskCardMove[], added: readonly TaskCardMove[]): TaskCardMove[] {
+  const ended = findNewHalls(added)
+  return [...steps.filter((step) => step.isUnpublished || !ended.has(meetingOfCard(step.card))), ...added]
+}
+
+/** Whoever lays all cards by the present chart needs no step for a single card. */
+function withoutCoveredSteps(steps: readonly TaskCardMove[]): TaskCardMove[] {
+  const covered = findNewHalls(steps)
+  return steps.filter((step) => isHallChange(step) || !covered.has(meetingOfCard(step.card)))
+}
+
 const isReprint = ({ from, to }: TaskCardMove): boolean => from === to
 
 export const isAcceptedMove = ({ part }: TaskCardMove): boolean => part !== undefined
@@ -41,16 +61,19 @@ export function asPublishedSteps(
 
 /** What is left of several changes: within each part, a card goes from where it stands to its last seat, and is printed again once at most. */
 export const netCardMoves = (steps: readonly TaskCardMove[]): TaskCardMove[] =>
-  [...groupedBy(steps, ({ card, part, isUnpublished }) => `${card} ${part} ${isUnpublished}`).values()].flatMap(
-    (own) => {
-      const [first] = own
-      if (!first) return []
-      const { from } = first
-      const to = own.at(-1)?.to ?? null
-      const needsReprint = from !== null && to !== null && own.some(isReprint)
-      return [...(from === to ? [] : [{ ...first, to }]), ...(needsReprint ? [{ ...first, from: to, to }] : [])]
-    },
-  )
+  [
+    ...groupedBy(
+      withoutCoveredSteps(steps),
+      ({ card, part, isUnpublished }) => `${card} ${part} ${isUnpublished}`,
+    ).values(),
+  ].flatMap((own) => {
+    const [first] = own
+    if (!first) return []
+    const { from } = first
+    const to = own.at(-1)?.to ?? null
+    const needsReprint = from !== null && to !== null && own.some(isReprint)
+    return [...(from === to ? [] : [{ ...first, to }]), ...(needsReprint ? [{ ...first, from: to, to }] : [])]
+  })
 
 /** A task's steps once one of its changes is undone. `back`: the way back. A reprint has no way back, so it is struck out unless it was accepted. */
 export function withUndoneSteps(steps: readonly TaskCardMove[], back: readonly TaskCardMove[]): TaskCardMove[] {

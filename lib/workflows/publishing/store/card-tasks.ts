@@ -3,7 +3,7 @@ import type { Writing } from "@/lib/core/contracts/change"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { cardKey } from "@/lib/session/tasks/rules/card-moves"
 import { raiseCardTasksForSeats } from "@/lib/session/tasks/store/card-tasks"
-import { movedCards } from "../rules/moved-cards"
+import { cardsInNewHalls, movedCards } from "../rules/moved-cards"
 import { attempt } from "./carry-out"
 
 const seat = z.object({ seatId: z.string() }).nullable()
@@ -36,7 +36,7 @@ async function loadArranged({ tx }: Writing, changeIds: readonly string[]): Prom
 }
 
 /**
- * Gives the owner of printed name cards a task for those that a version moves within their hall, however they were moved.
+ * Gives the owner of printed name cards a task for those that a version moves, however they were moved.
  * A change of delegation raises its own.
  */
 export async function raiseTasksForMovedCards(
@@ -45,18 +45,17 @@ export async function raiseTasksForMovedCards(
   after: PlanSnapshot,
   changeIds: readonly string[],
 ): Promise<void> {
-  const hallAt = ({ seating }: PlanSnapshot, id: string): string | undefined =>
-    seating.find(({ meetingId }) => meetingId === id)?.hallId
+  const inNewHalls = cardsInNewHalls(before, after, writing.now)
   const moved = movedCards(before, after, writing.now).filter(
-    ({ meetingId }) => hallAt(before, meetingId) === hallAt(after, meetingId),
+    ({ meetingId }) => !inNewHalls.some((line) => line.meetingId === meetingId),
   )
-  if (moved.length === 0) return
+  if (moved.length + inNewHalls.length === 0) return
   const groups = new Map(before.people.map(({ id, groupId }) => [id, groupId]))
   const regrouped = new Set(
     after.people.flatMap(({ id, groupId }) => (groups.has(id) && groups.get(id) !== groupId ? id : [])),
   )
   const arranged = await loadArranged(writing, changeIds)
-  const cards = moved
+  const inSameHalls = moved
     .filter(({ moves }) => moves.every(({ participationId }) => !regrouped.has(participationId)))
     .map((line) => ({
       ...line,
@@ -65,6 +64,7 @@ export async function raiseTasksForMovedCards(
       ),
     }))
     .filter(({ moves }) => moves.length > 0)
+  const cards = [...inNewHalls, ...inSameHalls]
   // The outdated cards are reported as well, so a refused task does not stop the version.
   if (cards.length > 0) await attempt(writing.tx, () => raiseCardTasksForSeats(writing, cards))
 }

@@ -51,6 +51,20 @@ async function cardDesk(email = "cards@example.org") {
       accepted(await editPlan(recordReturn)(organiser, { eventId, id }, later(6)))
       await published(session)
     },
+    /** Publishes the opening in another hall, whose seats have the same ids. */
+    async changeHall(): Promise<void> {
+      const { hall } = await db().seatingPlan.findUniqueOrThrow({
+        where: { id: session.planId },
+        select: { hall: { select: { description: true, room: true } } },
+      })
+      const { venueId, layouts } = hall.room
+      const { id: roomId } = await db().room.create({ data: { venueId, name: "影剧院", layouts: layouts ?? [] } })
+      const data = { roomId, name: "影剧院", description: hall.description ?? {} }
+      const { id: hallId } = await db().hall.create({ data })
+      await db().meeting.update({ where: { id: session.opening }, data: { roomId } })
+      await db().seatingPlan.update({ where: { id: session.planId }, data: { hallId } })
+      await published(session)
+    },
     async notebook(): Promise<string> {
       const asked = taskPaperInput.parse({ eventId, paper: "notebook" })
       const { bytes } = accepted(await printTasks(organiser, asked, { now: later(6), locale: "zh-CN" }))
@@ -240,4 +254,23 @@ test("a card that a finished task took away is put back, and not made anew", asy
   await db().task.updateMany({ where: { id: (await tasks())[0].id }, data: { status: "DONE" } })
   await comeBack("赵四")
   expect(await untold()).toContain("赵四：将撤下的桌牌放回")
+})
+
+test("a new hall ends the earlier moves, and single cards are named again once all are laid there", async () => {
+  const { leave, tell, changeHall, comeBack, tasks, pageLines, untold } = await cardDesk("")
+  const listSteps = async () => (await pageLines()).filter((line) => !line.includes("全体会议"))
+  const layAll = "会场已改为影剧院：按最新座次图重新摆放全部桌牌"
+  await leave("赵四")
+  await tell()
+  await changeHall()
+  expect(await listSteps()).toEqual([layAll])
+  await tell()
+  await comeBack("赵四")
+  await finishCardTasks(later(7))
+  expect(await listSteps()).toEqual([layAll])
+  expect(await untold()).toContain(layAll)
+  expect(await tasks()).toMatchObject([{ title: "调整桌牌：更换会场（1 场会议）", status: "OPEN" }])
+  await db().task.updateMany({ where: { oneOff: true }, data: { status: "DONE" } })
+  await leave("张三")
+  expect(await untold()).toContain("张三：从1排3座撤下")
 })
