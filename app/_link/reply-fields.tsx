@@ -2,9 +2,10 @@ import type { ReactElement, ReactNode } from "react"
 import { Hidden, Line, LongText, Tick } from "@/components/ui/link-fields"
 import { valuesOf } from "@/lib/core/guest-list/rules/answers"
 import { isExpected } from "@/lib/core/guest-list/rules/columns"
+import { shownReply } from "@/lib/core/guest-list/rules/guests"
 import { mostGuestsOf, occasionOfGuests, ofGuests } from "@/lib/core/guest-list/rules/own"
 import { dayText, valueText, type Words } from "@/lib/core/guest-list/rules/words"
-import { type Attendee, GUEST_LIST_LIMITS, type OwnReply } from "@/lib/core/guest-list/schema"
+import { type Attendee, GUEST_LIST_LIMITS, MEMBER_REPLIES, type OwnReply } from "@/lib/core/guest-list/schema"
 import type { OwnQuestion, Partner, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { fieldText } from "@/lib/core/people/rules/field-text"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
@@ -13,7 +14,7 @@ import { wordsFor } from "@/lib/platform/messages"
 
 type Props = { page: ShownForm; words: Words }
 
-/** The posted fields as `ownReplyInput` takes them. A guest comes if they are ticked, or if a new one has a name. */
+/** The posted fields as `ownReplyInput` takes them. A new guest comes if they are ticked or have a name. */
 export function readReply(
   fields: URLSearchParams,
 ): Omit<OwnReply, "reply" | "partners"> & { reply: string; partners: unknown } {
@@ -26,11 +27,15 @@ export function readReply(
     )
   const guests = Array.from({ length: GUEST_LIST_LIMITS.guests }, (_, at) => `guest${at}.`)
     .filter(
-      (prefix) => fields.has(`${prefix}comes`) || (!fields.has(`${prefix}id`) && text(`${prefix}name`).trim() !== ""),
+      (prefix) =>
+        fields.has(`${prefix}reply`) ||
+        fields.has(`${prefix}comes`) ||
+        (!fields.has(`${prefix}id`) && text(`${prefix}name`).trim() !== ""),
     )
     .map((prefix) => ({
       id: fields.get(`${prefix}id`) ?? undefined,
       name: text(`${prefix}name`),
+      reply: MEMBER_REPLIES.find((reply) => reply === text(`${prefix}reply`)),
       diet: text(`${prefix}diet`),
       answers: answersOf(`${prefix}q.`),
     }))
@@ -151,9 +156,22 @@ function GuestFields({ at, ...props }: Props & { at: number }): ReactElement {
     <>
       {occasion ? <small className="block text-ink-2">{t("own.guestOnlyAt", { option: occasion.label })}</small> : null}
       <Hidden values={{ [`${prefix}id`]: guest?.id }} />
-      <Tick name={`${prefix}comes`} isTicked={guest !== undefined}>
-        {t(guest ? "own.guestComes" : "own.guestUnnamed")}
-      </Tick>
+      {guest?.guestOfId ? (
+        MEMBER_REPLIES.map((reply) => (
+          <Radio
+            key={reply}
+            name={`${prefix}reply`}
+            value={reply}
+            defaultChecked={reply === shownReply(guest, page.guests)}
+          >
+            {t(`own.guestReply.${reply}`)}
+          </Radio>
+        ))
+      ) : (
+        <Tick name={`${prefix}comes`} isTicked={guest !== undefined}>
+          {t(guest ? "own.guestComes" : "own.guestUnnamed")}
+        </Tick>
+      )}
       <Line
         name={`${prefix}name`}
         label={t("own.guestName")}
@@ -187,7 +205,7 @@ function PartnerFields({ partner, ...props }: Props & { partner: Partner }): Rea
   return (
     <Group title={t("own.partner.comes", { name: partner.name })}>
       <Hidden values={{ partner: partner.id }} />
-      {(["SAME", "COMING", "DECLINED"] as const).map((reply) => (
+      {MEMBER_REPLIES.map((reply) => (
         <Radio key={reply} name={`${prefix}reply`} value={reply} defaultChecked={reply === chosen}>
           {t(`own.partner.${reply}`)}
         </Radio>

@@ -1,10 +1,12 @@
 import type { ReactNode } from "react"
 import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
-import { Tick } from "@/components/ui/link-fields"
+import { Hidden, Tick } from "@/components/ui/link-fields"
 import { ASSEMBLIES, hasGuestList, takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
 import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
-import { loadOwnParty, mayAnswerForm } from "@/lib/core/guest-list/queries/own"
+import { loadOwnGuests, loadOwnParty, mayAnswerForm } from "@/lib/core/guest-list/queries/own"
+import { isAskedAbout, shownReply } from "@/lib/core/guest-list/rules/guests"
+import type { Attendee } from "@/lib/core/guest-list/schema"
 import type { PartyMember } from "@/lib/core/guest-list/schema/own"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
 import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
@@ -21,22 +23,38 @@ import { ownWords, resultIn } from "../words"
 import { ownEvent } from "./data"
 import { datedTitle } from "./series"
 
-type PartyProps = { party: readonly PartyMember[]; ticked: string; locale: Locale }
+type PartyProps = {
+  party: readonly PartyMember[]
+  guests: readonly Attendee[]
+  typed?: RefusedForm["typed"]
+  locale: Locale
+}
 
-/** Says which guests follow the apologies, and asks about each partner whom the person answers for. */
-function PartyFields({ party, ticked, locale }: PartyProps): ReactNode {
+/** Asks which guests still come, and about each partner whom the person answers for. */
+function PartyFields({ party, guests, typed, locale }: PartyProps): ReactNode {
   const t = wordsFor(locale, "guestList")
-  const coming = party.filter(({ hasDeclined }) => !hasDeclined)
-  const guests = coming.filter(({ isGuest }) => isGuest).map(({ name }) => name)
-  const partners = coming.filter(({ isGuest }) => !isGuest)
+  const asked = guests.filter(isAskedAbout)
+  const stays = (guest: Attendee): boolean =>
+    typed ? (typed.staying ?? "").includes(guest.id) : shownReply(guest, guests) === "COMING"
+  const partners = party.filter(({ isGuest, hasDeclined }) => !isGuest && !hasDeclined)
   const others = partners.filter(({ isAnsweredFor }) => !isAnsweredFor).map(({ name }) => name)
   return (
     <>
-      {guests.length > 0 ? <p className="my-2">{t("own.guestsFollow", { names: listed(guests, locale) })}</p> : null}
+      {asked.length > 0 ? (
+        <p className="my-2">
+          <Hidden values={{ asksGuests: "yes" }} />
+          {t("own.guestsFollow")}
+        </p>
+      ) : null}
+      {asked.map((guest) => (
+        <Tick key={guest.id} name="staying" value={guest.id} isTicked={stays(guest)}>
+          {t("own.guestStays", { name: guest.name })}
+        </Tick>
+      ))}
       {partners
         .filter(({ isAnsweredFor }) => isAnsweredFor)
         .map(({ id, name }) => (
-          <Tick key={id} name="partners" value={id} isTicked={ticked.includes(id)}>
+          <Tick key={id} name="partners" value={id} isTicked={typed?.partners?.includes(id)}>
             {t("own.partner.staysAway", { name })}
           </Tick>
         ))}
@@ -77,6 +95,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
   const first = only && notice?.asksAbout !== "MEETING" ? whole : wanted
   const chosen = notice?.asksAbout === "NOTICE" ? undefined : offered.find((value) => value === first)
   const party = hasGuestList(part.event) ? await loadOwnParty(delegate) : []
+  const guests = party.some(({ isGuest }) => isGuest) ? await loadOwnGuests(delegate) : []
   return linkPage(
     {
       home: `/p/${link}`,
@@ -101,7 +120,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
         needsReason={ASSEMBLIES[settings.eventType].needsLeaveReason}
         countsAtOnce={takesDeclinesAtOnce(part.event)}
         asksDetails={ASSEMBLIES[settings.eventType].asksSubstituteDetails}
-        party={<PartyFields party={party} ticked={refused?.typed?.partners ?? ""} locale={locale} />}
+        party={<PartyFields {...{ party, guests, locale }} typed={refused?.typed} />}
         recipientId={chosen ? undefined : notice?.recipientId}
       />
       {leave.length > 0 ? (

@@ -16,6 +16,9 @@ export const GUEST_LIST_LIMITS = { questions: 40, options: 60, guests: 9, party:
 
 export const REPLIES = ["COMING", "DECLINED", "NONE"] as const
 export type Reply = (typeof REPLIES)[number]
+/** What somebody answers for a member of their party. SAME: as they reply themselves. */
+export const MEMBER_REPLIES = ["SAME", "COMING", "DECLINED"] as const
+export type MemberReply = (typeof MEMBER_REPLIES)[number]
 /** ASKED: a request to be away waits for approval. REPLACED: a substitute comes. WAITING: they would come, but the event is full. */
 export const REPLY_STATES = [...REPLIES, "ASKED", "REPLACED", "WAITING"] as const
 export type ReplyState = (typeof REPLY_STATES)[number]
@@ -62,6 +65,8 @@ export type Attendee = {
   readonly reply: ReplyState
   /** They have a row in `Presence` about the whole event. */
   readonly hasReplied: boolean
+  /** They are a guest without a reply of their own. */
+  readonly followsHost?: boolean
   readonly absentDays: readonly string[]
   readonly answers: readonly Answer[]
 }
@@ -72,6 +77,7 @@ export type Answers = Readonly<Record<string, readonly string[]>>
 export type WantedGuest = {
   readonly id?: string
   readonly name: string
+  readonly reply?: MemberReply
   readonly answers?: Answers
   readonly diet?: string
 }
@@ -185,17 +191,24 @@ export const ownReplyInput = z.object({
   reply: z.enum(["COMING", "DECLINED"]),
   days: z.array(isoDay).max(60).optional(),
   answers,
+  /** A listed guest who is left out stays as they are. A new one follows their host. */
   guests: z
     .array(
-      z.object({ id: idInput.optional(), name: z.string().trim().max(NAME_LIMIT), answers, diet: FIELDS.diet.input }),
+      z.object({
+        id: idInput.optional(),
+        name: z.string().trim().max(NAME_LIMIT),
+        reply: z.enum(MEMBER_REPLIES).optional(),
+        answers,
+        diet: FIELDS.diet.input,
+      }),
     )
     .max(GUEST_LIST_LIMITS.guests),
-  /** For the partners whom they answer for. SAME: as they reply themselves. Without a `reply`, the partner's stays. */
+  /** For the partners whom they answer for. Without a `reply`, the partner's stays. */
   partners: z
     .array(
       z.object({
         id: idInput,
-        reply: z.enum(["SAME", "COMING", "DECLINED"]).optional(),
+        reply: z.enum(MEMBER_REPLIES).optional(),
         answers,
         diet: FIELDS.diet.input,
       }),

@@ -52,11 +52,14 @@ const answer = delegateForm("delegate.answer", answerInput, async (delegate: Lin
   return outcome.ok ? accept("answered") : outcome
 })
 
-const leave = delegateForm("delegate.leave", leaveInput, async (delegate, { version, scope, partners, ...given }) => {
+const leave = delegateForm("delegate.leave", leaveInput, async (delegate, input) => {
+  const { version, scope, partners, asksGuests, staying, ...given } = input
+  const party = { partnerIds: partners?.split(" ") ?? [], stayingIds: asksGuests && (staying?.split(" ") ?? []) }
   const fields = { scope, ...withSubstitute({ ...given, answer: "LEAVE" }) }
-  const outcome = partners
-    ? await sendApologies(delegate, { ...fields, partnerIds: partners.split(" ") }, seen(version), clock.now())
-    : await askLeave(delegate, fields, seen(version), clock.now())
+  const outcome =
+    partners || asksGuests
+      ? await sendApologies(delegate, { ...fields, ...party }, seen(version), clock.now())
+      : await askLeave(delegate, fields, seen(version), clock.now())
   return outcome.ok ? accept("leaveAsked") : outcome
 })
 

@@ -28,8 +28,9 @@ export const answerInput = detailedAnswerFields.extend({
   version,
   series: z.literal("all").optional(),
 })
-/** `partners`: the ids of those who cannot come either, with spaces between them. */
+/** `partners`: the ids of those who cannot come either, with spaces between them. `staying`: likewise, the guests who still come. */
 export const leaveInput = detailedAnswerFields
   .omit({ answer: true })
   .extend({ ...leaveFields.shape, version, partners: z.string().max(1000).optional() })
+  .extend({ asksGuests: z.literal("yes").optional(), staying: z.string().max(1000).optional() })
 export const withdrawLeaveInput = z.object({ presenceId: idInput })

@@ -11,6 +11,13 @@ export const ABOUT_EVENT = Prisma.sql`said."endedAt" IS NULL AND said."noticeId"
 export const hasDeclined = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`EXISTS (SELECT FROM "Presence" said
   WHERE said."participationId" = ${id} AND ${ABOUT_EVENT} AND said.answer = 'LEAVE' AND said.decision = 'APPROVED')`
 
+/** SQL: `place` is a guest without a reply of their own. A no that only follows the host's has the host's bare id as its author. */
+export const followsHost = (
+  place: Prisma.Sql,
+): Prisma.Sql => Prisma.sql`(${place}."guestOfId" IS NOT NULL AND NOT EXISTS (
+  SELECT FROM "Presence" said WHERE said."participationId" = ${place}.id AND ${ABOUT_EVENT}
+    AND said."saidById" IS DISTINCT FROM ${place}."guestOfId" AND said.decision IS DISTINCT FROM 'REFUSED'))`
+
 /** SQL: the person of the answer `a` has leave from each session of its option. */
 const IS_EXCUSED = Prisma.sql`coalesce((
   SELECT bool_and(EXISTS (SELECT FROM "Presence" said WHERE said."participationId" = a."participationId" AND said."endedAt" IS NULL
@@ -36,7 +43,8 @@ const COMES_TO_NOTHING = Prisma.sql`(SELECT cardinality(place."absentDays") > e.
     AND (o.label = ${YES} OR EXISTS (SELECT FROM "MeetingScope" WHERE "optionId" = o.id)))`
 
 /** SQL: the `ReplyState` of `place`, given `OWN_REPLY`. */
-const REPLY = Prisma.sql`CASE WHEN place."guestOfId" IS NOT NULL AND own.reply = 'DECLINED' AND ${HOST_REPLY} = 'WAITING' THEN 'WAITING'
+const REPLY = Prisma.sql`CASE WHEN place."guestOfId" IS NOT NULL AND own.reply = 'DECLINED' AND ${HOST_REPLY} = 'WAITING'
+    AND ${followsHost(Prisma.sql`place`)} THEN 'WAITING'
   ELSE coalesce(own.reply, CASE WHEN place."standsForId" IS NOT NULL THEN 'COMING'
     WHEN place."guestOfId" IS NULL THEN 'NONE' WHEN ${COMES_TO_NOTHING} THEN 'DECLINED'
     ELSE replace(${HOST_REPLY}, 'REPLACED', 'COMING') END, 'NONE') END`
@@ -67,7 +75,7 @@ export async function loadAttendees(tx: Tx, eventId: string, ids?: readonly stri
     SELECT coalesce(json_agg(attendee), '[]')::text AS people FROM (
       SELECT place.id, place."personId", (SELECT name FROM "Person" WHERE id = place."personId") AS name, place."isUnnamed", place."guestOfId", place."partnerId",
         coalesce(principal."absentDays", place."absentDays") AS "absentDays", own.reply IS NOT NULL AS "hasReplied",
-        ${REPLY} AS reply,
+        ${REPLY} AS reply, ${followsHost(Prisma.sql`place`)} AS "followsHost",
         ARRAY(SELECT json_build_object('id', id, 'questionId', "questionId", 'value', coalesce("optionId", text), 'isWaiting', "isWaiting",
             'isExcused', CASE WHEN away.partly THEN ${IS_EXCUSED} ELSE false END)
           FROM "QuestionAnswer" a WHERE "participationId" = place.id ORDER BY id) AS answers

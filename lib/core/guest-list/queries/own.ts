@@ -5,6 +5,7 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { takesAnswers } from "../rules/form"
+import type { Attendee } from "../schema"
 import type { BlankForm, OwnForm, OwnQuestion, PartyMember, PublishedOptions } from "../schema/own"
 import { loadAttendees } from "./attendees"
 import { loadParty } from "./party"
@@ -61,6 +62,10 @@ export async function loadOwnForm(
 /** The partners and guests of the holder of a link. */
 export const loadOwnParty = ({ participationId }: DelegateActor): Promise<PartyMember[]> =>
   loadParty(db(), participationId)
+
+/** The guests of the holder of a link. */
+export const loadOwnGuests = async ({ eventId, participationId }: DelegateActor, tx: Tx = db()): Promise<Attendee[]> =>
+  (await loadAttendees(tx, eventId, [participationId])).filter(({ guestOfId }) => guestOfId === participationId)
 
 /** Whether the holder of a link can answer on the reply form now. */
 export const mayAnswerForm = async (

@@ -3,7 +3,7 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
 import type { PartyMember } from "../schema/own"
-import { hasDeclined } from "./attendees"
+import { followsHost, hasDeclined } from "./attendees"
 
 const { sql } = Prisma
 
@@ -31,7 +31,7 @@ const ANSWERED_BY = sql`CASE WHEN NOT ${hasAddress(sql`member`)} THEN coalesce(m
 export const PARTY = sql`SELECT member.id, (SELECT name FROM "Person" WHERE id = member."personId") AS name,
     member."guestOfId" IS NOT DISTINCT FROM place.id AS "isGuest",
     (${ANSWERED_BY} IS NOT DISTINCT FROM place.id OR ${sharesAddress(sql`member`, sql`place`)}) AS "isAnsweredFor",
-    ${hasDeclined(sql`member.id`)} AS "hasDeclined"
+    ${hasDeclined(sql`member.id`)} AS "hasDeclined", ${followsHost(sql`member`)} AS "followsHost"
   FROM "Participation" member
   WHERE (${isPartnerOf(sql`member`, sql`place`)}) OR (member."guestOfId" = place.id AND member."listedUntil" IS NULL)
   ORDER BY member."listNumber", member.id`

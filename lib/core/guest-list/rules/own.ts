@@ -1,6 +1,7 @@
-import { type Answers, type Attendee, type OwnReply, type Wanted, YES } from "../schema"
+import { type Answers, type Attendee, type OwnReply, type Wanted, type WantedGuest, YES } from "../schema"
 import type { BlankForm, OwnForm, Partner } from "../schema/own"
 import { valuesOf } from "./answers"
+import { nameGiven } from "./guests"
 import { spellingKey } from "./partners"
 
 /** The questions that a host answers for each guest. */
@@ -28,25 +29,52 @@ function offeredAnswers(given: Answers, questions: OwnForm["questions"], before?
   return Object.fromEntries(entries)
 }
 
-/** What an attendee's form changes. A no changes nothing else, so their choices are there if they come after all. */
+/** The whole party after a reply, which removes nobody. A name that is sent again is the same guest, and a no adds none. */
+export function wantedGuests(reply: OwnReply, form: OwnForm): WantedGuest[] {
+  const leftOut = new Set(form.guests.filter(({ id }) => reply.guests.every((guest) => guest.id !== id)))
+  const occasion = occasionOfGuests(form)
+  const yes = occasion?.options.find(({ label }) => label === YES)
+  const sent = reply.guests.map((guest): WantedGuest => {
+    const listed = guest.id
+      ? form.guests.find(({ id }) => id === guest.id)
+      : [...leftOut].find((other) => nameGiven(other) === guest.name)
+    if (listed) leftOut.delete(listed)
+    const answers = offeredAnswers(guest.answers, ofGuests(form), listed)
+    // A yes for somebody who comes only to the occasion is a yes to that, whatever their host answers.
+    const isAtOccasion = guest.reply === "COMING" && listed?.absentDays.length === form.days.length
+    return {
+      ...guest,
+      id: guest.id ?? listed?.id,
+      reply: guest.id ? guest.reply : "SAME",
+      answers: isAtOccasion && occasion && yes ? { ...answers, [occasion.id]: [yes.id] } : answers,
+    }
+  })
+  return [
+    ...[...leftOut].map((guest) => ({ id: guest.id, name: nameGiven(guest) })),
+    ...sent.filter(({ id }) => id || reply.reply === "COMING"),
+  ]
+}
+
+/** What an attendee's form changes. A no changes none of their choices, so these are there if they come after all. */
 export function wantedBy(reply: OwnReply, form: OwnForm): Wanted {
-  const { own, days, questions, guests } = form
-  if (reply.reply === "DECLINED") return { id: own.id, reply: "DECLINED" }
+  const { own, days, questions } = form
+  const guests = wantedGuests(reply, form)
+  if (reply.reply === "DECLINED") return { id: own.id, reply: "DECLINED", guests }
   return {
     id: own.id,
     reply: "COMING",
     absentDays: reply.days && days.filter((day) => !reply.days?.includes(day)),
     answers: offeredAnswers(reply.answers, questions, own),
-    guests: reply.guests.map((guest) => ({
-      ...guest,
-      answers: offeredAnswers(
-        guest.answers,
-        ofGuests(form),
-        guests.find(({ id }) => id === guest.id),
-      ),
-    })),
+    guests,
   }
 }
+
+/** The guests who need a place that they do not have, if their host comes. */
+export const joiningGuests = (wanted: readonly WantedGuest[], { guests }: OwnForm): WantedGuest[] =>
+  wanted.filter(({ id, reply }) => {
+    const listed = guests.find((guest) => guest.id === id)
+    return listed?.reply !== "COMING" && (reply ? reply !== "DECLINED" : listed?.followsHost)
+  })
 
 /** Takes out the new guests whose name, or given name, is a partner's. What was typed for them counts for that partner. */
 export function withoutListedGuests(reply: OwnReply, form: OwnForm): OwnReply {
@@ -89,7 +117,7 @@ export type ReplyFault =
 /** Why a yes cannot be taken; null if it can. */
 export function findReplyFault(reply: OwnReply, form: OwnForm): ReplyFault | null {
   if (reply.reply === "DECLINED") return null
-  if (reply.guests.length > mostGuestsOf(form)) return { code: "party_too_large" }
+  if (wantedGuests(reply, form).length > mostGuestsOf(form)) return { code: "party_too_large" }
   const hadDays = form.own.absentDays.length < form.days.length
   if (reply.days?.length === 0 && hadDays) return { code: "reply_needs_day" }
   const occasion = occasionOfGuests(form)

@@ -15,7 +15,7 @@ export type BlankForm = {
   readonly questions: readonly OwnQuestion[]
 }
 export type PartyMember = Readonly<
-  Record<"id" | "name", string> & Record<"isGuest" | "isAnsweredFor" | "hasDeclined", boolean>
+  Record<"id" | "name", string> & Record<"isGuest" | "isAnsweredFor" | "hasDeclined" | "followsHost", boolean>
 >
 
 /** `isAnsweredFor`: they have no address of their own, and the form's holder replies for them. */

@@ -8,7 +8,7 @@ import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
-import { ABOUT_EVENT, hasDeclined } from "../queries/attendees"
+import { ABOUT_EVENT, followsHost, hasDeclined } from "../queries/attendees"
 import type { Attendee, WantedGuest } from "../schema"
 
 export type PartyChange = {
@@ -77,7 +77,7 @@ type Following = {
   returnedAt: Date | null
 }
 
-/** The guests of these people decline when their host does, and come again when the host does. Returns the ids of those who follow. */
+/** Guests without a reply of their own decline when these hosts do, and come again with them. Returns the ids of those who follow. */
 export async function followReplies(tx: Tx, hostIds: readonly string[], now: Date): Promise<string[]> {
   const guests = await tx.$queryRaw<Following[]>`
     SELECT guest.id, host.id AS "hostId", (SELECT name FROM "Person" WHERE id = host."personId") AS "hostName", away.yes AS "isAway",
@@ -87,7 +87,7 @@ export async function followReplies(tx: Tx, hostIds: readonly string[], now: Dat
         AND "noticeId" IS NULL AND "meetingId" IS NULL AND "from" IS NULL ORDER BY "saidAt" DESC, id DESC LIMIT 1) leave ON true,
       LATERAL (SELECT ${hasDeclined(Prisma.sql`host.id`)} AS yes) away
     WHERE guest."guestOfId" = ANY(${[...hostIds]}::text[]) AND guest."listedUntil" IS NULL AND CASE WHEN away.yes
-      THEN NOT ${hasDeclined(Prisma.sql`guest.id`)}
+      THEN ${followsHost(Prisma.sql`guest`)} AND NOT ${hasDeclined(Prisma.sql`guest.id`)}
       ELSE EXISTS (SELECT FROM "Presence" said WHERE said."participationId" = guest.id AND ${ABOUT_EVENT} AND said."saidById" = host.id
         AND said.answer = 'LEAVE') END
     ORDER BY guest.id`

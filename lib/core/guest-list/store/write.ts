@@ -13,7 +13,7 @@ import { newId } from "@/lib/platform/new-id"
 import { loadAttendees } from "../queries/attendees"
 import { loadQuestions, loadReplyForm } from "../queries/questions"
 import { areSame, checkAnswers, followHost, valuesOf, withoutDroppedDays } from "../rules/answers"
-import { nameGiven } from "../rules/guests"
+import { nameGiven, ownReplyAfter } from "../rules/guests"
 import { daysText, valuesText } from "../rules/words"
 import {
   type AnswersRefusal,
@@ -68,10 +68,11 @@ async function changesOfGuests(writing: Writing, changes: readonly Change[], con
       const before = stored.get(ids[at]?.[nth] ?? "")
       if (!before || own.has(before.id)) continue
       const { absentDays, answers } = followHost(change, guest.id ? before : undefined, { ...context, guestsAtId })
+      const reply = guest.id ? ownReplyAfter(before, guest.reply) : undefined
       found.push({
         before,
         party: [],
-        wanted: { id: before.id, absentDays, answers: { ...answers, ...guest.answers } },
+        wanted: { id: before.id, reply, absentDays, answers: { ...answers, ...guest.answers } },
       })
       if (guest.diet !== undefined)
         await tx.participation.update({ where: { id: before.id }, data: { diet: storedDiet(guest.diet) } })
@@ -177,10 +178,12 @@ export async function writeAnswers(
   }
   const ofGuests = groupedBy(await changesOfGuests(writing, own, context), ({ before }) => before.guestOfId)
   const changes = own.flatMap((change) => [change, ...(ofGuests.get(change.before.id) ?? [])])
+  const ownIds = new Set(all.map(({ id }) => id))
   await writeDays(writing, changes)
   const chosen = await writeChoices(writing, changes, context)
-  const replies = own.flatMap(({ before, wanted: { reply, isNew } }) =>
-    reply && reply !== before.reply ? { before, reply, isNew } : [],
+  // A guest's reply becomes their own even where it equals the one that they had from their host.
+  const replies = changes.flatMap(({ before, wanted: { reply, isNew } }) =>
+    reply && (reply !== before.reply || !ownIds.has(before.id)) ? { before, reply, isNew } : [],
   )
   const replied = await writeReplies(writing, replies)
   if (!replied.ok) return replied

@@ -111,8 +111,8 @@ async function loadKnownAbsence(
   const party = person && happened.what === "leave" ? await loadParty(reading.tx, person.id) : []
   const coming = party.filter(({ hasDeclined }) => !hasDeclined)
   return {
-    partners: coming.filter(({ isGuest }) => !isGuest).map(({ name }) => name),
-    guests: coming.filter(({ isGuest }) => isGuest && !scope.meetingId && !scope.from).map(({ name }) => name),
+    partners: coming.filter(({ followsHost }) => !followsHost).map(({ name }) => name),
+    guests: coming.filter(({ followsHost }) => followsHost && !scope.meetingId && !scope.from).map(({ name }) => name),
     offers: answers
       .map(({ by, responder, lines }) => ({
         by,

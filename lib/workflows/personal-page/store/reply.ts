@@ -6,12 +6,13 @@ import { loadDemand, loadWaitingParties } from "@/lib/core/guest-list/queries/at
 import { loadOwnForm } from "@/lib/core/guest-list/queries/own"
 import {
   findReplyFault,
+  joiningGuests,
   type ReplyFault,
   wantedBy,
   wantedForPartners,
   withoutListedGuests,
 } from "@/lib/core/guest-list/rules/own"
-import type { OwnReply, Wanted } from "@/lib/core/guest-list/schema"
+import type { OwnReply, Wanted, WantedGuest } from "@/lib/core/guest-list/schema"
 import type { OwnForm, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { countFreePlaces, countPlacesFor } from "@/lib/core/guest-list/store/event-limit"
 import { writeNeeds } from "@/lib/core/guest-list/store/needs"
@@ -88,11 +89,16 @@ export const answerReplyForm = (delegate: DelegateActor, typed: OwnReply, now: D
       if (needs) await writeNeeds(writing, partner, needs)
     }
     const joining = partners.filter(({ joins }) => joins)
-    const free = isComing || joining.length > 0 ? await countPlacesFor(tx, delegate.eventId, form.own.id) : Infinity
-    const waits = isComing && form.own.reply !== "COMING" && reply.guests.length + joining.length >= free
     const wanted = wantedBy(reply, form)
+    const newGuests = joiningGuests(wanted.guests ?? [], form)
+    const needsPlace = isComing || joining.length > 0 || newGuests.some((guest) => guest.reply === "COMING")
+    const free = needsPlace ? await countPlacesFor(tx, delegate.eventId, form.own.id) : Infinity
+    const waits = isComing && form.own.reply !== "COMING" && newGuests.length + joining.length >= free
+    const waiting = wanted.guests?.map(
+      (guest): WantedGuest => (newGuests.includes(guest) ? { ...guest, reply: "SAME" } : guest),
+    )
     const written = await writeAnswers(writing, [
-      waits ? { ...wanted, reply: "WAITING" } : wanted,
+      waits ? { ...wanted, reply: "WAITING", guests: waiting } : wanted,
       ...partners.map((partner): Wanted => (waits && partner.joins ? { ...partner, reply: "WAITING" } : partner)),
     ])
     // A yes to the dinner brings back a guest who comes only to that.

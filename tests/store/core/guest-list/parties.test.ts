@@ -313,9 +313,9 @@ test("a couple with one address gets one notice, and either answers for the othe
   expect((await read("Al Orr")).match(/Bo Orr at Dinner/g)).toHaveLength(1)
 })
 
-test("apologies name the guests who follow, and cover a partner only on request", async () => {
+test("apologies ask about the guests, and cover a partner only on request", async () => {
   const { read, apologise, declined, idOf } = await couples()
-  expect(await read("Cy Fox", "?leave=event")).toContain("also cancels the place of Di Fox")
+  expect(await read("Cy Fox", "?leave=event")).toContain("Di Fox still comes")
   expect(await read("Al Orr", "?leave=event")).toContain("Bo Orr cannot come either")
   expect(await read("Cy Fox")).toContain("Di Fox at")
   accepted(await apologise("Cy Fox"))

@@ -12,7 +12,7 @@ export const POST = checkedRoute(
     const page = new URL(request.url).searchParams.has("home") ? "?" : undefined
     return takeForm(request, { ...(await params), page }, async () => {
       const fields = new URLSearchParams(await request.text())
-      if (fields.has("partners")) fields.set("partners", fields.getAll("partners").join(" "))
+      for (const name of ["partners", "staying"]) if (fields.has(name)) fields.set(name, fields.getAll(name).join(" "))
       return Object.fromEntries(fields)
     })
   },

@@ -1,0 +1,95 @@
+import { expect, onTestFinished, test, vi } from "vitest"
+import { readReply } from "@/app/_link/reply-fields"
+import { FORMS } from "@/app/p/[link]/forms/forms"
+import { GET as replyForm } from "@/app/p/[link]/reply/route"
+import { GET as home } from "@/app/p/[link]/route"
+import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
+import { ownReplyInput } from "@/lib/core/guest-list/schema"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { answerReplyForm } from "@/lib/workflows/personal-page/store/reply"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
+import { conference, NOW } from "./conference"
+
+freshDatabase({ forEachTest: true })
+
+const PEOPLE = `Name,Email,RSVP,Guests
+Karl Winter,karl@example.org,Yes,Al Orr; Bo Orr
+Ruth Adler,ruth@example.org,Yes,Martin Adler`
+
+async function gala(settings = {}) {
+  const forum = await conference()
+  await forum.addProgramme()
+  accepted(await forum.addPeople(PEOPLE))
+  await forum.openForm({ mostGuests: 0, ...settings })
+  await forum.publish()
+  vi.spyOn(clock, "now").mockReturnValue(NOW)
+  onTestFinished(() => vi.restoreAllMocks())
+  async function read(handler, name, query = "") {
+    const link = await forum.linkOf(name)
+    const request = new Request(`http://localhost/p/${link}${query}`)
+    return (await handler(request, { params: Promise.resolve({ link }) })).text()
+  }
+  /** What a browser would send of a page that nobody has touched. */
+  async function shownFields(handler, name, query = "") {
+    const fields = new URLSearchParams()
+    for (const [input] of (await read(handler, name, query)).matchAll(/<input [^>]+>/g)) {
+      const attribute = (key) => new RegExp(` ${key}="([^"]*)"`).exec(input)?.[1] ?? ""
+      if (!["radio", "checkbox"].includes(attribute("type")) || input.includes(' checked=""'))
+        fields.append(attribute("name"), attribute("value"))
+    }
+    return fields
+  }
+  async function send(name, changes) {
+    const fields = await shownFields(replyForm, name)
+    for (const [key, value] of Object.entries<string>(changes)) fields.set(key, value)
+    return editPlan(answerReplyForm)(await forum.delegateOf(name), ownReplyInput.parse(readReply(fields)), NOW)
+  }
+  const withReply = async (wanted) =>
+    (await loadAttendees(db(), forum.eventId)).flatMap(({ name, reply }) => (reply === wanted ? name : [])).sort()
+  return { ...forum, read, shownFields, send, withReply }
+}
+
+test("a host's no keeps a table of guests, and takes a plus-one along unless the host says otherwise", async () => {
+  const { send, withReply } = await gala()
+  accepted(await send("Karl Winter", { reply: "DECLINED" }))
+  accepted(await send("Ruth Adler", { reply: "DECLINED" }))
+  expect(await withReply("COMING")).toEqual(["Al Orr", "Bo Orr"])
+  accepted(await send("Ruth Adler", { "guest0.reply": "COMING" }))
+  accepted(await send("Karl Winter", { "guest0.reply": "SAME", "guest1.reply": "SAME" }))
+  expect(await withReply("COMING")).toEqual(["Martin Adler"])
+  accepted(await send("Karl Winter", { reply: "COMING", "guest0.reply": "DECLINED", "guest1.reply": "DECLINED" }))
+  expect(await withReply("COMING")).toEqual(["Karl Winter", "Martin Adler"])
+})
+
+test("a guest who does not come stays on the list and on the form", async () => {
+  const { send, withReply, answer } = await gala()
+  accepted(await send("Ruth Adler", { "guest0.reply": "DECLINED" }))
+  accepted(await send("Ruth Adler", {}))
+  accepted(await answer("Ruth Adler", { guests: [] }))
+  expect(await withReply("DECLINED")).toEqual(["Martin Adler"])
+  accepted(await send("Ruth Adler", { "guest0.reply": "SAME" }))
+  expect(await withReply("DECLINED")).toEqual([])
+})
+
+test("a guest cannot come back to a full event", async () => {
+  const { send, openForm, withReply } = await gala()
+  accepted(await send("Ruth Adler", { reply: "DECLINED" }))
+  await openForm({ places: 3 })
+  expect(await send("Ruth Adler", { "guest0.reply": "COMING" })).toMatchObject({
+    refusal: { code: "no_place_for_guest" },
+  })
+  accepted(await send("Ruth Adler", { reply: "COMING", "guest0.reply": "COMING" }))
+  expect(await withReply("WAITING")).toEqual(["Martin Adler", "Ruth Adler"])
+})
+
+test("apologies keep the guests who are ticked", async () => {
+  const { shownFields, delegateOf, idOf, withReply } = await gala()
+  const ticked = async (name) => (await shownFields(home, name, "?leave=event")).getAll("staying")
+  expect([(await ticked("Karl Winter")).length, await ticked("Ruth Adler")]).toEqual([2, []])
+  const fields = { version: "1", scope: "event", reason: "", asksGuests: "yes", staying: await idOf("Bo Orr") }
+  accepted(await editPlan(FORMS.get("leave"))(await delegateOf("Karl Winter"), fields))
+  expect(await withReply("DECLINED")).toEqual(["Al Orr", "Karl Winter"])
+})
