@@ -28,6 +28,8 @@ export const placeChange = z.discriminatedUnion("kind", [
     isObserver: z.boolean(),
     person: namedPerson.nullable(),
     byName: z.boolean(),
+    /** The row before which it is listed. Without one it goes last. */
+    beforeId: idInput.optional(),
   }),
   z.object({ kind: z.literal("remove"), ...ofRow }),
   // Without a person the place waits for a name again.

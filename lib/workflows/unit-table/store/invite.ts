@@ -31,7 +31,18 @@ async function invitePerson(
   return id ? accept(id) : refuse({ code: "no_such_person" })
 }
 
-/** Adds a row at the end of a small meeting's list, and returns its id. A unit's place is added without its name. */
+/** Moves a row and all later ones down the list, and returns the number that this frees. Null if the table has no such row. */
+async function makeRoomBefore({ tx, event }: Writing<UserActor>, id: string): Promise<number | null> {
+  const next = await tx.participation.findFirst({ where: { ...inTable(event), id }, select: { listNumber: true } })
+  if (!next) return null
+  const from = { gte: next.listNumber }
+  const down = { increment: 1 }
+  await tx.participation.updateMany({ where: { eventId: event.id, listNumber: from }, data: { listNumber: down } })
+  await tx.participation.updateMany({ where: { eventId: event.id, rank: from }, data: { rank: down } })
+  return next.listNumber
+}
+
+/** Adds a row to a small meeting's list, and returns its id. A unit's place is added without its name. */
 export async function addRow(writing: Writing<UserActor>, change: ChangeOf<"add">): Promise<Outcome<string>> {
   const { tx, actor, event } = writing
   const { _count: count, _max: last } = await tx.participation.aggregate({
@@ -41,7 +52,7 @@ export async function addRow(writing: Writing<UserActor>, change: ChangeOf<"add"
   })
   if (count >= MOST_PEOPLE) return refuse({ code: "meeting_too_large", most: MOST_PEOPLE })
   const category = change.isObserver ? "OBSERVER" : "DEPUTY"
-  const listNumber = (last.listNumber ?? 0) + 1
+  const listNumber = (change.beforeId && (await makeRoomBefore(writing, change.beforeId))) || (last.listNumber ?? 0) + 1
   if (!change.byName) {
     if (change.unit === "") return refuse({ code: "no_such_unit" })
     const request = { unit: change.unit, post: change.askedFor, contact: NO_CONTACT }

@@ -150,6 +150,14 @@ it("keeps the doubtful words of a new meeting's paragraph for the table", async 
   expect(await loadParagraph(db(), event)).toEqual({ text, differs: false })
 })
 
+it("lists a unit that had to be confirmed where the paragraph names it", async () => {
+  const { table, change } = await call("区财政局、市监局、区教育局负责人")
+  const { reading } = await loadOpenParagraph(office.admin, await table(), MONDAY)
+  accepted(await change(reading.proposals[0].options[0]))
+  const units = (await table()).rows.filter(({ isUnitPlace }) => isUnitPlace).map(({ unit }) => unit)
+  expect(units).toEqual(["区财政局", "区市场监督管理局", "区教育局"])
+})
+
 it("repeats the paragraph with the meeting", async () => {
   const { meetingId } = await call()
   const start = await formStart(office.admin, { after: meetingId })

@@ -48,10 +48,11 @@ function reading(
   }
 }
 
-const addition = (invitation: Invitation): PlaceChange => ({
+const addition = (invitation: Invitation, next: ReplyRow | undefined): PlaceChange => ({
   kind: "add",
   ...invitation,
   byName: invitation.person !== null,
+  ...(next && { beforeId: next.id }),
 })
 
 /** The row that the table has for each mention already. Places with the same requirement are paired first. */
@@ -72,17 +73,18 @@ function pairWithRows(rows: readonly ReplyRow[], mentions: readonly Mention[]): 
   return mentions.map((mention, at) => exact[at] ?? take(mention, false))
 }
 
-/** A new row, or another requirement for a stored one. The text may also mean a further place, so that is asked. */
+/** A new row, or another requirement for a stored one. The text may also mean a further place, so that is asked. `next`: the row that the text names next. */
 function proposalFor(
   { line, doubt, readings: [first, ...others] }: Mention,
   row: ReplyRow | undefined,
+  next: ReplyRow | undefined,
 ): Proposal | null {
-  if (!row) return { line, doubt, options: [addition(first), ...others.map(addition)] }
+  if (!row) return { line, doubt, options: [addition(first, next), ...others.map((other) => addition(other, next))] }
   if (first.askedFor === "" || first.askedFor === row.askedFor) return null
   return {
     line,
     doubt: "words",
-    options: [{ kind: "ask", id: row.id, was: row.name, askedFor: first.askedFor }, addition(first)],
+    options: [{ kind: "ask", id: row.id, was: row.name, askedFor: first.askedFor }, addition(first, next)],
   }
 }
 
@@ -96,7 +98,8 @@ function readParagraph(
   const digests = lines.map((line) => lineDigest(line))
   const rows = pairWithRows(table.rows, mentions)
   const proposed = mentions.flatMap((mention, at) => {
-    const proposal = table.dealtWith.has(digests[mention.line] ?? "") ? null : proposalFor(mention, rows[at])
+    const next = rows.find((row, other) => row && other > at)
+    const proposal = table.dealtWith.has(digests[mention.line] ?? "") ? null : proposalFor(mention, rows[at], next)
     return proposal ? { proposal, mention: { ...mention, doubt: proposal.doubt } } : []
   })
   const places = mentions.filter(({ readings }) => readings[0].person === null).length
