@@ -183,7 +183,9 @@ export function changesBetween(before: CalendarVersion, after: CalendarVersion, 
       const differences = pairs.flatMap(([what, from, to]) =>
         from === to ? [] : `${what}由${from || "待定"}改为${to || "待定"}`,
       )
-      return differences.length > 0 ? { id, text: `${was.title}的${phrases(differences, "zh-CN")}` } : []
+      const requirements = line.note === was.note ? "" : clauses(typedLines(line.note), "zh-CN")
+      const all = requirements ? [...differences, `有关要求改为：${requirements}`] : differences
+      return all.length > 0 ? { id, text: `${was.title}的${phrases(all, "zh-CN")}` } : []
     })
   const people = [...before.meetings, ...after.meetings]
     .filter(({ id }) => changed.some((change) => change.id === id))

@@ -95,6 +95,7 @@ it("numbers without a gap or a repeat across events, and anew each year", async 
 it("a change says old, new and why, to those it touches", async () => {
   await published(session)
   await moveDebate()
+  await db().meeting.update({ where: { id: session.debate }, data: { note: "请于14:45前入场。" } })
   await published(session)
   await raiseDraft(db(), session.eventId)
   await published(session)
@@ -102,7 +103,9 @@ it("a change says old, new and why, to those it touches", async () => {
   accepted(await edit(id, { reason: "上午的会议延长。" }))
   accepted(await sign(id))
   expect(accepted(await send(id)).recipients).toBe(2)
-  expect(await pdfText(id)).toMatch(/上午的会议延长.*代表团审议的时间由.*14:30至17:00改为.*15:00至17:00/)
+  expect(await pdfText(id)).toMatch(
+    /上午的会议延长.*代表团审议的时间由.*14:30至17:00改为.*15:00至17:00，有关要求改为：请于14:45前入场。/,
+  )
 })
 
 it.each([
