@@ -16,6 +16,7 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import type { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { hasUnitPlaces } from "@/lib/workflows/placeholders/queries/places"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData, type Unreached } from "@/lib/workflows/small-meetings/queries/notice"
 import { MatterRows } from "../../today/untold/matter-rows"
@@ -70,6 +71,8 @@ export async function NoticePanel({ meetingId, untold }: Props) {
   const maySend =
     mayRun && !isOver && !room && (state === "changed" || hasOldNames || (state === "unsent" && count > 0))
   const isUnreached = (await eventsWithUnreached([event.id], clock.now())).has(event.id)
+  // Units reply in the table of places, which has its own tab.
+  const hasReceipts = state === "sent" && !(await hasUnitPlaces(event.id))
   const waiting = untold.matters.find(({ open }) => open.some(({ news }) => news?.opening))
   const label = checkerName
     ? t("sendToChecker", { name: checkerName })
@@ -90,7 +93,7 @@ export async function NoticePanel({ meetingId, untold }: Props) {
       }
       actions={
         <>
-          {state === "sent" ? (
+          {hasReceipts ? (
             <LinkButton href={`/events/${event.id}/notices?tab=receipts`}>{t("receipts")}</LinkButton>
           ) : null}
           {mayRun && pageData.reminder && !isOver && !waiting ? (
