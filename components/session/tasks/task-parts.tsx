@@ -24,7 +24,8 @@ export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now:
         {t("overdue")}
       </Badge>
     )
-  if (!task.isMoot && isUnaccepted(task, midnightOf(now, zone)))
+  if (task.isMoot) return <Badge>{t("notNeeded")}</Badge>
+  if (isUnaccepted(task, midnightOf(now, zone)))
     return (
       <Badge tone="amber" mark>
         {t("unaccepted")}

@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { createContext, type ReactNode, useContext } from "react"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 
-/** `buttons`: for passing a waiting message on, by owner. `pendingIds`: tasks whose message is not written yet. `unmailedIds`: tasks whose email is waiting. */
+/** `buttons`: for passing a waiting message on, by "owner task", or by owner if it does not name its tasks. `pendingIds`: tasks whose message is not written yet. `unmailedIds`: tasks whose email is waiting. */
 type Untold = {
   buttons: Readonly<Record<string, ReactNode>>
   pendingIds: readonly string[]
@@ -23,7 +23,7 @@ export function UntoldNote({ task }: { task: Pick<TaskRecord, "id" | "ownerId" |
   const { buttons, pendingIds, unmailedIds } = useContext(UntoldContext)
   if (unmailedIds.includes(task.id))
     return <div className="no-print w-full text-ink-2 text-sm">{t("untold.mailWaiting")}</div>
-  const ownButtons = task.ownerId && buttons[task.ownerId]
+  const ownButtons = task.ownerId && (buttons[`${task.ownerId} ${task.id}`] ?? buttons[task.ownerId])
   const isPending = pendingIds.includes(task.id)
   if (task.status !== "OPEN" || !(ownButtons || isPending)) return null
   return (

@@ -21,10 +21,13 @@ export async function UntoldOwners({
     loadUnmailedTaskIds(eventId),
   ])
   const buttons = Object.fromEntries(
-    lines.map(({ round, participationId, name }) => [
-      participationId,
-      <LineButtons key={participationId} compact round={round} participationId={participationId} who={name} phone="" />,
-    ]),
+    lines.flatMap(({ round, participationId, name, heard }) => {
+      const keys = heard.filter(({ part }) => part === "tasks").map(({ key }) => `${participationId} ${key}`)
+      return (keys.length > 0 ? keys : [participationId]).map((key) => [
+        key,
+        <LineButtons key={key} compact round={round} participationId={participationId} who={name} phone="" />,
+      ])
+    }),
   )
   return (
     <UntoldProvider buttons={buttons} pendingIds={pendingIds} unmailedIds={unmailedIds}>
