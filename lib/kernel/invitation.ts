@@ -16,6 +16,8 @@ const repetition = z.object({
 /** A calendar invitation while it waits in the outbox. Times are milliseconds since the epoch. */
 export const mailedInvitation = z.object({
   uid: z.string(),
+  /** The UID that the same session would have in the mail's calendar file. */
+  fileUid: z.string().optional(),
   sequence: z.number(),
   stamp: z.number(),
   ...entry,

@@ -38,8 +38,9 @@ export async function loadMailRenderer(payloads: readonly MailPayload[], tx: Tx 
     if (!design) throw new Error("The renderer was not loaded for this mail")
     const { subject, text, pageOf = payload.passwordLinkId ?? "", content, calendar } = payload
     const shown = content ?? contentOfText(payload)
-    // A calendar would show the invitation and the file as two entries.
-    const designed = design(subject, calendar ? { ...shown, calendar: undefined } : shown, options)
+    // A calendar would show the invitation and its session in the file as two entries.
+    const others = calendar?.fileUid ? shown.calendar?.filter(({ uid }) => uid !== calendar.fileUid) : undefined
+    const designed = design(subject, calendar ? { ...shown, calendar: others } : shown, options)
     return { ...designed, subject, text: withOwnPage(text, pageOf, options.page ?? null) }
   }
 }

@@ -8,7 +8,7 @@ import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { loadDeclinedParties, loadPartyContacts } from "@/lib/core/guest-list/queries/party"
 import { declinedPartyLines } from "@/lib/core/guest-list/rules/party-lines"
-import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
+import { entryUid, feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { pageButton } from "@/lib/core/notices/rules/compose"
 import { enqueue } from "@/lib/core/notices/store/outbox"
@@ -38,11 +38,29 @@ import { listNoticeReaders } from "./waiting-entries"
 
 const NEVER_SENT: InvitationState = { sequence: 0, cancelled: true, timing: "", wording: "" }
 
-type Part = readonly [participationId: string, entries: readonly ItineraryEntry[]]
+/** `isFirst`: no earlier version had the person. */
+type Part = readonly [participationId: string, entries: readonly ItineraryEntry[], isFirst?: boolean]
+
+/**
+ * Those whose notice may take a new invitation. Anybody who has been sent their schedule before may have it from a calendar
+ * file, beside which an invitation would stand as a second entry. The mails of a single meeting have no such file.
+ */
+async function listInvitableReaders(tx: Tx, event: EventHead, parts: readonly Part[], now: Date): Promise<string[]> {
+  if (!event.settings.notices.entryInNotice) return []
+  const readerIds = await listNoticeReaders(tx, event.id, now)
+  if (isSmallMeeting(event)) return readerIds
+  const firstIds = new Set(parts.filter(([, , isFirst]) => isFirst).map(([id]) => id))
+  const registered = await tx.personalLink.findMany({
+    where: { participation: { eventId: event.id }, seenVersion: { gt: 0 } },
+    select: { participationId: true },
+  })
+  for (const { participationId } of registered) firstIds.delete(participationId)
+  return readerIds.filter((id) => firstIds.has(id))
+}
 
 /**
  * Brings these people's calendars up to their schedules by mail (iMIP), for meetings that are not over. Only those who take mail
- * get any. New ones go out if the event asks for them, or in a notice about that meeting alone. Those that were sent are always kept
+ * get any. New ones go out if the event asks for them, or in a first notice about that meeting alone. Those that were sent are always kept
  * up to date. Returns the number of mails.
  */
 export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Part[], now: Date): Promise<number> {
@@ -52,13 +70,13 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
     inviteToSeries(tx, event, seriesId, now)
     return 0
   }
-  const { invitations, entryInNotice, alarmMinutes } = event.settings.notices
+  const { invitations, alarmMinutes } = event.settings.notices
   const ids = parts.map(([id]) => id)
   const meetingIds = [...new Set(parts.flatMap(([, entries]) => entries.map(({ meetingId }) => meetingId)))]
   const [stored] = await tx.$queryRaw<
     { rows: Prisma.InvitationModel[] | null }[]
   >`SELECT json_agg(one) AS rows FROM "Invitation" one WHERE "eventId" = ${eventId} AND "meetingId" = ANY(${meetingIds})`
-  const notified = new Set(entryInNotice ? await listNoticeReaders(tx, eventId, now) : [])
+  const notified = new Set(await listInvitableReaders(tx, event, parts, now))
   if (!invitations && notified.size === 0 && !stored?.rows) return 0
   const known = new Map(stored?.rows?.map((row) => [row.participationId + row.meetingId, row]))
   const { open, people } = await routedPeople(tx, eventId, ids)
@@ -124,6 +142,7 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
           ...pick(line, ["place", "text"]),
           cancelled: state.cancelled,
           uid: feedUid(id),
+          fileUid: entryUid(participationId, entry.meetingId),
           sequence: state.sequence,
           title: hasGuestList(event) && !invitations ? nameWithEvent(event.shortTitle, entry.title) : entry.title,
           stamp: now.getTime(),

@@ -1,11 +1,11 @@
 import type { MailEntry } from "@/lib/core/branding/schema/mail"
+import { entryUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import type { MailWords } from "@/lib/core/notices/rules/compose"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
 import type { Change } from "@/lib/session/itineraries/schema"
-import { entryUid } from "../rules/mail-schedule"
 import type { NewsLine } from "../schema/news"
 import { loadMailSchedules } from "./schedule-words"
 
@@ -20,7 +20,7 @@ function formerStart(change: Change): string | null | undefined {
 
 /** Words the mails about changes of the plan: a heading that says what happened, and a calendar file that replaces the last one. */
 export async function loadChangeMails(reading: PublishedReading, ids: readonly string[]): Promise<ChangeMails> {
-  const { scheduleOf, entriesOf } = await loadMailSchedules(reading, ids)
+  const { scheduleOf, entriesOf, invitedUids } = await loadMailSchedules(reading, ids)
   const { plan, now } = reading
   return (id, changes, lines, locale) => {
     const t = wordsFor(locale, "notices")
@@ -34,10 +34,12 @@ export async function loadChangeMails(reading: PublishedReading, ids: readonly s
     const entries = new Map(calendar?.map((entry) => [entry.uid, entry]))
     for (const { start, meetingId, title: session } of moves) {
       if (!start || new Date(start) <= now) continue
-      const isOpen = plan.meetings.find((meeting) => meeting.id === meetingId)?.open
+      // An open session is an entry of its own for somebody who has a part in it.
+      const own = entriesOf(id).find((entry) => entry.meetingId === meetingId)
+      const isOpen = (own ?? plan.meetings.find((meeting) => meeting.id === meetingId))?.open
       const uid = entryUid(id, isOpen ? dayOf(new Date(start), plan.event.zone) : (meetingId ?? ""))
       const gone: MailEntry = { uid, start, end: start, title: session, place: "", text: "", cancelled: true }
-      if (!entries.has(uid)) entries.set(uid, gone)
+      if (!entries.has(uid) && !invitedUids.has(uid)) entries.set(uid, gone)
     }
     const addresses = entriesOf(id)
       .filter(

@@ -1,6 +1,7 @@
 import { loadBranding } from "@/lib/core/branding/queries"
 import type { Branding } from "@/lib/core/branding/schema"
 import { isSmallMeeting } from "@/lib/core/events/schema"
+import { entryUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Locale } from "@/lib/kernel/locale"
@@ -13,6 +14,8 @@ import { type ScheduleWords, scheduleWriter } from "../rules/mail-schedule"
 export type MailSchedules = {
   readonly branding: Branding
   readonly entriesOf: (id: string) => ItineraryEntry[]
+  /** The UIDs that no calendar file may have, because an invitation keeps that session up to date. */
+  readonly invitedUids: ReadonlySet<string>
   /** `isFirst`: for a first notice. */
   readonly scheduleOf: (id: string, locale: Locale, isFirst?: boolean) => ScheduleWords
 }
@@ -34,15 +37,21 @@ export async function loadMailSchedules(reading: PublishedReading, ids: readonly
       changes: wordsFor(locale, "changes"),
     }),
   )
-  const { invitations, entryInNotice } = event.settings.notices
+  const hasFiles = !event.settings.notices.invitations && !isSmallMeeting(event)
+  const invited = hasFiles
+    ? await tx.$queryRaw<{ participationId: string; meetingId: string }[]>`
+        SELECT "participationId", "meetingId" FROM "Invitation" WHERE "eventId" = ${event.id} AND "participationId" = ANY(${[...ids]})`
+    : []
+  const invitedUids = new Set(invited.map(({ participationId, meetingId }) => entryUid(participationId, meetingId)))
   const scheduleOf: MailSchedules["scheduleOf"] = (id, locale, isFirst) => {
     const entries = entriesOf(id)
     const words = writer(locale)(id, entries)
-    // A calendar that has been sent invitations is kept up to date by them. A first notice drops its file when it takes one.
-    const isInvited = invitations || (!isFirst && entryInNotice && entries.length === 1 && !entries[0]?.open)
-    return isInvited || isSmallMeeting(event) ? { ...words, calendar: undefined } : words
+    if (!hasFiles) return { ...words, calendar: undefined }
+    // A first notice of one session keeps its file until the invitation has found room in it.
+    if (isFirst && entries.length === 1) return words
+    return { ...words, calendar: words.calendar?.filter(({ uid }) => !invitedUids.has(uid)) }
   }
-  return { branding, entriesOf, scheduleOf }
+  return { branding, entriesOf, invitedUids, scheduleOf }
 }
 
 /** For any message to these people: its mail then has their coming sessions and a calendar file. Callers check permissions. */

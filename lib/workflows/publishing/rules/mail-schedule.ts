@@ -4,7 +4,7 @@ import { dayLines } from "@/lib/core/branding/rules/mail-text"
 import type { Branding } from "@/lib/core/branding/schema"
 import type { MailDay, MailEntry, MailRow } from "@/lib/core/branding/schema/mail"
 import { datesText } from "@/lib/core/events/rules/days"
-import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
+import { entryUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import type { MailWords } from "@/lib/core/notices/rules/compose"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases, withRemark } from "@/lib/kernel/listed"
@@ -216,6 +216,3 @@ export function scheduleWriter(
     }
   })
 }
-
-/** The UID of an entry in the calendar files of a person's mails. `key`: the session's id, or the day of open sessions. */
-export const entryUid = (participationId: string, key: string): string => feedUid(`mail.${key}.${participationId}`)

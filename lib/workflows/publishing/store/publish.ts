@@ -118,7 +118,9 @@ export async function publish(
   await inviteByMail(
     tx,
     event,
-    parts.map(([id, part]) => [id, newcomerIds.includes(id) ? part.entries : part.revised]),
+    parts.map(([id, { entries, revised, changes }]) =>
+      newcomerIds.includes(id) ? [id, entries, true] : [id, revised, changes[0]?.code === "person_added"],
+    ),
     now,
   )
   if (last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))

@@ -122,7 +122,7 @@ it("asks for an answer only while a mailbox reads it, in the organisation's name
   ])
 })
 
-it("a notice about one meeting carries its entry without invitations, in one mail", async () => {
+it("without invitations, a change notice starts none, because it has a calendar file", async () => {
   await db().outboxMessage.deleteMany({ where: { kind: "calendar" } })
   await db().invitation.deleteMany()
   const settings = noticeSettingsInput.parse({ eventId: session.eventId, entryInNotice: true })
@@ -130,8 +130,9 @@ it("a notice about one meeting carries its entry without invitations, in one mai
   await arrived()
   expect(accepted(await inviteEverybody(session.organiser, session, minute(0)))).toBe(0)
   await changeDebate(MOVED)
-  expect(await arrived()).toMatchObject([{ step: "REQUEST 0", start: MOVED.startsAt }])
+  expect(await arrived()).toEqual([])
   expect(smtp.received).toHaveLength(2 + 1)
+  expect(String(smtp.received.at(-1)?.raw)).toContain("calendar.ics")
 })
 
 it("an update replaces an invitation that has to be tried again", async () => {

@@ -161,7 +161,8 @@ test("two quick moves make one mail, and a switch of sessions brings the new cal
   await db().meetingScope.updateMany({ where, data: { meetingId } })
   await raiseDraft(db(), eventId)
   accepted(await publish())
-  expect(await toTom()).toMatchObject([{ calendar: { title: "Forum · Beavers" } }])
+  const files = (await toTom()).map(({ files }) => String(files.at(-1).content))
+  expect(files).toEqual([expect.stringContaining("SUMMARY:Beavers")])
 })
 
 test("a removed person who is mailed is counted, and needs no second confirmation", async () => {
