@@ -1,13 +1,15 @@
 import { expect, test } from "vitest"
+import { importScheduleFile } from "@/lib/cli/demo/import-files"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
 import { openQuestions, writtenBy } from "@/lib/core/imports/schema/preview"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
-import { conference } from "./conference"
+import { conference, FRIDAY } from "./conference"
 
 freshDatabase({ forEachTest: true })
 
@@ -191,4 +193,17 @@ test.each([
   expect(await db().participation.findFirstOrThrow({ where: { person: { name: "Ann Young" } } })).toMatchObject({
     diet,
   })
+})
+
+test("the preview counts a speaker whom the programme has named as changed, not as new", async () => {
+  const { actor, eventId, addPeople, preview } = await conference()
+  accepted(await addPeople("Name\nAnn Young\nTom Reed"))
+  const programme = `Date,Start,End,Session,Room,Speaker\n${FRIDAY},11:00,12:00,Bees,Hall,"Hana Novak, Peter Walsh"`
+  accepted(await editPlan(importScheduleFile)(actor, eventId, Buffer.from(programme), "programme.csv"))
+  const speakers = "Name,Email\nHana Novak,hana@example.org\nPeter Walsh,"
+  const { counts, notes } = await preview(speakers)
+  expect(counts).toMatchObject({ create: 0, update: 2 })
+  expect(notes.map(({ code }) => code)).not.toContain("people_appended")
+  accepted(await addPeople(speakers))
+  expect(await db().participation.count({ where: { eventId, sessionsOnly: false } })).toBe(4)
 })

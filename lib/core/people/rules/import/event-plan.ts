@@ -99,7 +99,7 @@ export function planEventPeople(
   const numbers = new Map(numbered.map(({ entry, write }) => [write, entry.values.listNumber + offset]))
   if (takesUsedNumber(numbers, situation.existing)) numbers.clear()
   for (const number of numbers.values()) last = Math.max(last, number)
-  const isAppended = offset > 0 && [...numbers.keys()].some(({ listed }) => !listed)
+  const isAppended = offset > 0 && [...numbers.keys()].some(({ listed, speaker }) => !listed && !speaker)
   const ignoresColumn = numbers.size === 0 && numbered.some(({ entry }) => entry.row.hasColumn("listNumber"))
   const writes = people.map(({ entry: { values, given, sortAs }, write }): PlaceWrite => {
     const own = Math.min(numbers.get(write) ?? write.listed?.listNumber ?? ++last, 99_999)
@@ -119,7 +119,7 @@ export function planEventPeople(
   return {
     withdrawn,
     writes: { people: writes, newGroups },
-    others: settleRows(people, ({ listed }) => listed === null || hasLeftList(listed)) + renumbered,
+    others: settleRows(people, ({ listed, speaker }) => (listed ? hasLeftList(listed) : !speaker)) + renumbered,
     notes: [
       ...listing(
         "people_new_groups",

@@ -148,6 +148,7 @@ function planPerson({ entry, listed, known, speaker }: Found, situation: ImportS
     changes.some(({ field, from }) => from !== "" && (field === "unit" || field === "post"))
   )
     entry.row.note("name", "directory_changes", "warning")
+  if (speaker) entry.row.note("name", "speaker_attends", "note")
   const shown = changes.map(
     ({ field, from, to }): Change => ({
       label: { word: `${words}.${field}` },
@@ -235,7 +236,7 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
 export function settleRows(people: readonly PlannedPerson[], isNew: (write: PersonWrite) => boolean): number {
   let others = 0
   for (const [row, own] of groupedBy(people, ({ entry }) => entry.row)) {
-    const written = own.filter(({ write, shown }) => isNew(write) || shown.length > 0)
+    const written = own.filter(({ write, shown }) => isNew(write) || write.speaker || shown.length > 0)
     const status = own.some(({ write }) => isNew(write)) ? "create" : written.length > 0 ? "update" : "unchanged"
     row.settle(
       status,
