@@ -1,5 +1,6 @@
 import type { Translator } from "next-intl"
 import type { Attendee, Question } from "@/lib/core/guest-list/schema"
+import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
 import type { AddedCell } from "@/lib/core/people/schema/columns"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
@@ -33,6 +34,9 @@ export function planOfDay(
       ids: new Set(attendersOf(meeting)),
       seats: plan && seatsAtMeeting(plan, meeting.id)?.seats,
     }))
+  const rooms = new Map(plan?.meetings.map((meeting) => [meeting.id, joinedRoom(meeting, plan.rooms)?.name]))
+  const withRoom = ({ id, title }: { id: string; title: string }): string =>
+    [title, rooms.get(id)].filter(Boolean).join(" · ")
   const cancelledIds = new Set(plan?.meetings.filter(({ cancelled }) => cancelled).map(({ id }) => id))
   const options = new Map(
     questions
@@ -49,7 +53,9 @@ export function planOfDay(
       ({ id: meetingId, startsAt }) =>
         absentOf([id], presence, { meetingId, startsAt: new Date(startsAt) }).length === 0,
     )
-    const published = attended.flatMap(({ id: meetingId, title, seats }) => {
+    const published = attended.flatMap((meeting) => {
+      const { id: meetingId, seats } = meeting
+      const title = withRoom(meeting)
       const seat = seats?.get(id)
       const arrived = drafted.get(meetingId)
       const given = arrived?.get(id)
@@ -65,7 +71,7 @@ export function planOfDay(
     return {
       isCalled: own.length + others.length > 0,
       isExcused: own.length > 0 && attended.length === 0,
-      sessions: [...published, ...others.map(({ title }) => title), ...cancelled],
+      sessions: [...published, ...others.map(withRoom), ...cancelled],
     }
   }
 }

@@ -50,12 +50,16 @@ async function frontDesk() {
   return { ...forum, door, lines, checkIn, whoCame }
 }
 
-test("the desk shows who is expected today, with their days, choices and table", async () => {
+test("the desk shows who is expected today, with their days, choices, rooms and table", async () => {
   const { lines, linkOf } = await frontDesk()
   expect(await lines()).toMatchObject([
     { name: "Eve Hill", unexpected: "DECLINED", sessions: [] },
     { name: "Tom Reed", unexpected: "OTHER_DAYS", days: "Fri 15 Jan" },
-    { name: "Ann Young", unexpected: null, sessions: ["Maps", expect.stringMatching(/^Dinner: Table \d/)] },
+    {
+      name: "Ann Young",
+      unexpected: null,
+      sessions: ["Maps · Hall", expect.stringMatching(/^Dinner · Refectory: Table \d/)],
+    },
   ])
   expect((await lines(FRIDAY)).map(({ unexpected }) => unexpected)).toEqual(["DECLINED", null, null])
   const code = checkInCode(linkTokenHash(await linkOf("Tom Reed")))
@@ -111,7 +115,7 @@ test("somebody who had declined and is checked in counts as coming, and their gu
   const { checkIn, lines, setCell, table } = await frontDesk()
   accepted(await setCell("Eve Hill", "guests", "Sam Hill"))
   accepted(await checkIn("Eve Hill"))
-  expect((await lines())[0]).toMatchObject({ name: "Eve Hill", unexpected: null, sessions: ["Coins"] })
+  expect((await lines())[0]).toMatchObject({ name: "Eve Hill", unexpected: null, sessions: ["Coins · Studio"] })
   expect((await table())["Sam Hill"].Reply).toBe("Declined")
 })
 
@@ -128,7 +132,7 @@ test("a walk-in gets a free chair, and somebody who had declined gets one beside
   accepted(await editPlan(addWalkIn)(door, { ...onDay, name: "Ida Moss", unit: "", email: "" }, MORNING))
   const { lines } = await deskFor(door, eventId, THURSDAY, MORNING, "en")
   const seats = Object.fromEntries(
-    lines.map(({ name, sessions }) => [name, sessions.find((text) => text.startsWith("Dinner: Table"))]),
+    lines.map(({ name, sessions }) => [name, sessions.find((text) => text.startsWith("Dinner · Refectory: Table"))]),
   )
   expect(new Set(Object.values(seats).filter(Boolean)).size).toBe(4)
   expect(seats["Bo Orr"].split(",")[0]).toBe(seats["Al Orr"].split(",")[0])
@@ -159,6 +163,10 @@ async function staffedDesk() {
       accepted(await save({ shiftId, revision, opensDesk }))
     },
     read: async (handler, search) => (await call(handler, search)).text(),
+    async walkIn(fields) {
+      const answer = await call(postToDesk, "", { method: "POST", body: new URLSearchParams(fields) })
+      return answer.headers.get("location") ?? answer.text()
+    },
     async post(name) {
       const body = new URLSearchParams({ id: await desk.idOf(name), isHere: "true" })
       return (await call(postToDesk, "", { method: "POST", body })).status === 303
