@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { answerForm } from "@/app/_link/answer-form"
+import { answerForm, type RefusedForm, typedIn } from "@/app/_link/answer-form"
 import { checkedRoute } from "@/app/_link/checked-route"
 import { gonePage } from "@/app/_link/document"
 import { linkPage } from "@/app/_link/frame"
@@ -10,9 +10,10 @@ import { LinkForm } from "@/components/ui/link-form"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { deskForHelper } from "@/lib/day/attendance/queries/desk"
+import { loadWalkInOffer } from "@/lib/day/attendance/queries/walk-in"
 import { findAtDesk, staysAway } from "@/lib/day/attendance/rules/desk"
 import { type DeskLine, helperCheckInInput } from "@/lib/day/attendance/schema/desk"
-import { checkInAsHelper } from "@/lib/day/attendance/store/desk"
+import { addWalkInAsHelper, checkInAsHelper } from "@/lib/day/attendance/store/desk"
 import { clockLabel } from "@/lib/kernel/clock-label"
 import type { Locale } from "@/lib/kernel/locale"
 import { refuse } from "@/lib/kernel/outcome"
@@ -23,6 +24,7 @@ import { route } from "@/lib/platform/route"
 import { DESK_MARGIN_MINUTES } from "@/lib/session/shifts/schema"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import type { LinkContext } from "../context"
+import { readWalkIn, WalkInForm } from "./walk-in-form"
 
 const SHOWN = 10
 
@@ -49,7 +51,7 @@ function Match({ line, action, locale }: { line: DeskLine; action: string; local
 }
 
 /** The page names only those whom a search finds, never the whole list. */
-async function deskPage(link: string, request: Request, refused?: string): Promise<Response> {
+async function deskPage(link: string, request: Request, refused?: string, walkIn?: RefusedForm): Promise<Response> {
   const helper = await delegateByToken(link, { forTasks: true })
   if (!helper) return gonePage()
   const locale = await currentLocale()
@@ -84,6 +86,7 @@ async function deskPage(link: string, request: Request, refused?: string): Promi
       ))}
       {query !== "" && found.length === 0 ? <p className="m-0 font-semibold">{t("desk.link.nobody")}</p> : null}
       {found.length > SHOWN ? <p className="m-0">{t("desk.more", { shown: SHOWN, count: found.length })}</p> : null}
+      <WalkInForm offer={await loadWalkInOffer(desk, locale)} action={path} locale={locale} refused={walkIn} />
       <p className="m-0 text-[0.9em] text-ink-2">{t("desk.link.others")}</p>
     </>,
   )
@@ -96,12 +99,21 @@ export const GET = route({}, async (request: Request, { params }: LinkContext) =
 
 export const POST = checkedRoute(
   "/desk",
-  { writes: true, bytes: 2000 },
+  { writes: true, bytes: 8000 },
   async (request: Request, { params }: LinkContext, arrived) => {
     const { link } = await params
     const helper = await delegateByToken(link, { forTasks: true })
     if (!helper) return gonePage()
-    const input = helperCheckInInput.safeParse(Object.fromEntries(new URLSearchParams(await request.text())))
+    const typed = typedIn(new URLSearchParams(await request.text()))
+    if ("name" in typed) {
+      const walkIn = readWalkIn(typed)
+      const added = walkIn.ok ? await editPlan(addWalkInAsHelper)(helper, walkIn.value, arrived) : walkIn
+      return answerForm(request, added, {
+        next: ({ name }) => `/p/${link}/desk?${new URLSearchParams({ q: name })}`,
+        again: (refused) => deskPage(link, request, refused.words, { ...refused, typed }),
+      })
+    }
+    const input = helperCheckInInput.safeParse(typed)
     const outcome = input.success
       ? await editPlan(checkInAsHelper)(helper, input.data, arrived)
       : refuse({ code: "bad_input" })

@@ -8,7 +8,7 @@ export const EXECUTIVE_GROUPS = ["", "一", "二", "三", "四", "五", "六"] a
 export const DIETS = ["", "halal", "vegetarian"] as const
 
 export const NAME_LIMIT = 50
-const TEXT_LIMIT = 200
+export const TEXT_LIMIT = 200
 /** As long as the name of a table on a floor plan. */
 const TABLE_NAME_LIMIT = 40
 const HONORIFIC_LIMIT = 40

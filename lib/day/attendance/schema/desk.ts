@@ -23,6 +23,8 @@ export const walkInInput = newcomerInput.omit({ phone: true }).extend({
   isBeyondLimit: z.boolean().optional(),
 })
 
+export const helperWalkInInput = walkInInput.omit({ eventId: true, day: true, isBeyondLimit: true })
+
 type Labelled = { readonly id: string; readonly label: string }
 
 /** What the form for a walk-in asks: the day's sessions that people choose, and whether to pass the event's limit. */
@@ -48,7 +50,7 @@ export type DeskLine = {
   readonly isUnanswered: boolean
   /** Their days, or that they are a speaker. */
   readonly days: string
-  /** The day's sessions that they have chosen or have a seat at, each with that seat. */
+  /** The day's sessions that they have chosen or have a seat at, each with its published room and that seat. */
   readonly sessions: readonly string[]
   /** The time of their check-in; "" without one. */
   readonly cameAt: string

@@ -18,7 +18,7 @@ import { equalsIgnoringCase } from "@/lib/platform/like"
 import { isOnDeskShift, loadUnlistedHolderIds } from "@/lib/session/shifts/queries/desk"
 import { mayKeepDoor } from "../policy"
 import { staysAway } from "../rules/desk"
-import type { deskCheckInInput, helperCheckInInput, walkInInput } from "../schema/desk"
+import type { deskCheckInInput, helperCheckInInput, helperWalkInInput, walkInInput } from "../schema/desk"
 import { seatArrivals } from "./seat-arrivals"
 
 type OnDay = { readonly eventId: string; readonly day: string }
@@ -97,49 +97,71 @@ export const checkInAtDesk = (
     return written.ok && isHere ? admitArrivals(writing, input.day, ids) : written
   })
 
-/** The same for today, from the link of somebody whose shift opens the desk. They cannot admit anybody who has declined or waits. */
+/** Today's desk of somebody whose shift opens it. Their link answers for nobody else, so the program writes in their name. */
+const atHelperDesk = <T>(
+  helper: DelegateActor,
+  now: Date,
+  work: (writing: Writing, day: string) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> =>
+  inEventAs(THE_PROGRAM, helper.eventId, mayKeepDoor, async (tx, event): Promise<Outcome<T>> => {
+    const day = dayOf(now, event.zone)
+    const isEventDay = hasGuestList(event) && eventDays(event).some(({ iso }) => iso === day)
+    if (!isEventDay || !(await isOnDeskShift(tx, helper, now))) return refuse({ code: "not_allowed" })
+    return work({ tx, actor: { ...THE_PROGRAM, name: helper.name }, event, now }, day)
+  })
+
+/** `checkInAtDesk` for a helper, who cannot admit anybody who has declined or waits. */
 export const checkInAsHelper = (
   helper: DelegateActor,
   { id, isHere }: z.output<typeof helperCheckInInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
-  inEventAs(THE_PROGRAM, helper.eventId, mayKeepDoor, async (tx, event): Promise<Outcome<null>> => {
-    const day = dayOf(now, event.zone)
-    const isEventDay = hasGuestList(event) && eventDays(event).some(({ iso }) => iso === day)
-    if (!isEventDay || !(await isOnDeskShift(tx, helper, now))) return refuse({ code: "not_allowed" })
-    const person = (await loadAttendees(tx, event.id, [id])).find((attendee) => attendee.id === id)
+  atHelperDesk(helper, now, async (writing, day): Promise<Outcome<null>> => {
+    const person = (await loadAttendees(writing.tx, writing.event.id, [id])).find((attendee) => attendee.id === id)
     if (isHere && person && staysAway(person.reply)) return refuse({ code: "not_allowed" })
-    const written = await writeCheckIns({ tx, actor: helper, event, now }, day, [id], isHere)
-    // The reply and the chair follow from the arrival. The helper's link answers for nobody else.
-    const following = { tx, actor: { ...THE_PROGRAM, name: helper.name }, event, now }
-    return written.ok && isHere ? admitArrivals(following, day, [id]) : written
+    const written = await writeCheckIns({ ...writing, actor: helper }, day, [id], isHere)
+    return written.ok && isHere ? admitArrivals(writing, day, [id]) : written
   })
 
+type WalkIn = { readonly id: string; readonly name: string }
+
 /** Adds somebody to the list for this day, with their choices, and checks them in. Refusals: walk_in_listed, walk_in_beyond_limit. */
-export const addWalkIn = (
-  actor: Actor,
-  input: z.output<typeof walkInInput>,
+async function writeWalkIn(
+  writing: Writing,
+  input: Omit<z.output<typeof walkInInput>, "eventId">,
+): Promise<Outcome<WalkIn>> {
+  const { tx, event } = writing
+  const cleaned = cleanValues(input)
+  if (!cleaned.ok) return cleaned
+  const { name, unit, email, day } = cleaned.value
+  const person = { name: equalsIgnoringCase(name), ...(unit && { unit }) }
+  if ((await tx.participation.count({ where: { eventId: event.id, person, ...ON_LIST } })) > 0)
+    return refuse({ code: "walk_in_listed", name })
+  if (!input.isBeyondLimit && (await countFreePlaces(tx, event.id)) <= 0)
+    return refuse({ code: "walk_in_beyond_limit" })
+  await raiseDraft(tx, event.id)
+  const absentDays = eventDays(event).flatMap(({ iso }) => (iso === day ? [] : iso))
+  const added = await addNewcomer(
+    writing,
+    { name, unit, email, phone: "" },
+    { reply: "COMING", absentDays, answers: input.answers },
+  )
+  if (!added.ok) return added
+  const written = await writeCheckIns(writing, day, [added.value], true)
+  const seated = written.ok ? await seatArrivals(writing, day, [added.value]) : written
+  return seated.ok ? accept({ id: added.value, name }) : seated
+}
+
+export const addWalkIn = (actor: Actor, input: z.output<typeof walkInInput>, now: Date): Promise<Outcome<WalkIn>> =>
+  atDesk(actor, input, now, (writing) => writeWalkIn(writing, input))
+
+/** The same for a helper, who cannot pass the event's limit. Further refusal: walk_in_no_place. */
+export const addWalkInAsHelper = (
+  helper: DelegateActor,
+  input: z.output<typeof helperWalkInInput>,
   now: Date,
-): Promise<Outcome<{ name: string }>> =>
-  atDesk(actor, input, now, async (writing): Promise<Outcome<{ name: string }>> => {
-    const { tx, event } = writing
-    const cleaned = cleanValues(input)
-    if (!cleaned.ok) return cleaned
-    const { name, unit, email, day } = cleaned.value
-    const person = { name: equalsIgnoringCase(name), ...(unit && { unit }) }
-    if ((await tx.participation.count({ where: { eventId: event.id, person, ...ON_LIST } })) > 0)
-      return refuse({ code: "walk_in_listed", name })
-    if (!input.isBeyondLimit && (await countFreePlaces(tx, event.id)) <= 0)
-      return refuse({ code: "walk_in_beyond_limit" })
-    await raiseDraft(tx, event.id)
-    const absentDays = eventDays(event).flatMap(({ iso }) => (iso === day ? [] : iso))
-    const added = await addNewcomer(
-      writing,
-      { name, unit, email, phone: "" },
-      { reply: "COMING", absentDays, answers: input.answers },
-    )
-    if (!added.ok) return added
-    const written = await writeCheckIns(writing, day, [added.value], true)
-    const seated = written.ok ? await seatArrivals(writing, day, [added.value]) : written
-    return seated.ok ? accept({ name }) : seated
+): Promise<Outcome<WalkIn>> =>
+  atHelperDesk(helper, now, async (writing, day): Promise<Outcome<WalkIn>> => {
+    if ((await countFreePlaces(writing.tx, writing.event.id)) <= 0) return refuse({ code: "walk_in_no_place" })
+    return writeWalkIn(writing, { ...input, day })
   })

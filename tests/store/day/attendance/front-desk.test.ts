@@ -232,3 +232,22 @@ test("a walk-in chooses among the day's sessions, and passes the event's limit o
   )
   expect(await offered(FRIDAY)).toEqual([])
 })
+
+test("a helper adds a walk-in with the day's choices, during their shift and within the event's limit", async () => {
+  const { read, walkIn, setOpen, openForm, byIds, table } = await staffedDesk()
+  await openForm({ places: 3 })
+  const [[questionId, [optionId]]] = Object.entries(await byIds({ Workshop: "Coins" }))
+  const ida = { name: "Ida Moss", unit: "Acme", email: "ida@example.org", [`answers.${questionId}`]: optionId }
+  await walkIn(ida)
+  expect(await table()).not.toHaveProperty("Ida Moss")
+  await setOpen(true)
+  expect(await read(helperDesk)).toContain(`value="${optionId}"`)
+  expect(await walkIn(ida)).toMatch(/\/desk\?q=Ida\+Moss$/)
+  expect((await table())["Ida Moss"]).toMatchObject({ Workshop: "Coins", "Checked in": "Thu 14 Jan" })
+  expect(await db().auditEntry.findMany({ where: { action: "desk.check_in" } })).toMatchObject([
+    { actorName: "Uma Vale" },
+  ])
+  await walkIn({ name: "Al Orr", isBeyondLimit: "true" })
+  expect(await table()).not.toHaveProperty("Al Orr")
+  expect(await read(helperDesk)).not.toContain('name="name"')
+})
