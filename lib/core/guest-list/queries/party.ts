@@ -1,9 +1,10 @@
 import { isPartnerOf, sharesAddress } from "@/lib/core/people/queries/partners"
 import { Prisma } from "@/lib/generated/prisma/client"
+import { linkActorId } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
 import type { PartyMember } from "../schema/own"
-import { followsHost, hasDeclined } from "./attendees"
+import { ABOUT_EVENT, followsHost, hasDeclined } from "./attendees"
 
 const { sql } = Prisma
 
@@ -48,14 +49,34 @@ export async function loadDeclinedParties(tx: Tx, ids: readonly string[]): Promi
   return groupedBy(rows, ({ ownId }) => ownId)
 }
 
-/** By the id of each person without an address of their own, who is told for them. Nobody is told who has declined. Callers check permissions. */
-export async function loadPartyContacts(tx: Tx, eventId: string): Promise<Map<string, string>> {
+/** By the id of each person without an address of their own, who is told for them. `withDeclined`: even if that one has declined. Callers check permissions. */
+export async function loadPartyContacts(tx: Tx, eventId: string, withDeclined = false): Promise<Map<string, string>> {
   const rows = await tx.$queryRaw<{ id: string; contactId: string }[]>`
     SELECT member.id, contact.id AS "contactId" FROM "Participation" member, LATERAL (SELECT ${ANSWERED_BY} AS id OFFSET 0) contact
     WHERE member."eventId" = ${eventId} AND member."listedUntil" IS NULL
       AND (member."guestOfId" IS NOT NULL OR member."partnerId" IS NOT NULL
         OR member.id IN (SELECT "partnerId" FROM "Participation" WHERE "eventId" = ${eventId} AND "partnerId" IS NOT NULL))
-      AND contact.id IS NOT NULL AND NOT ${hasDeclined(sql`contact.id`)}
+      AND contact.id IS NOT NULL AND (${withDeclined} OR NOT ${hasDeclined(sql`contact.id`)})
     ORDER BY member."listNumber", member.id`
   return new Map(rows.map(({ id, contactId }) => [id, contactId]))
 }
+
+/** `isAway`: they have approved leave from the whole event. `isBack`: such leave has ended since the last publication. */
+type EnteredReply = Record<"id" | "name" | "substituteName", string> &
+  Record<"isAway" | "isBack", boolean> & { substituteId: string | null }
+
+/** The replies of these people, without those that were given on a link or only follow a host's. Callers check permissions. */
+export const loadEnteredReplies = (tx: Tx, ids: readonly string[]): Promise<EnteredReply[]> => tx.$queryRaw`
+  SELECT place.id, (SELECT name FROM "Person" WHERE id = place."personId") AS name,
+    said."substituteId", coalesce(said."substituteName", '') AS "substituteName",
+    coalesce(said.decision = 'APPROVED', false) AS "isAway",
+    coalesce(said.answer, 'ATTEND') = 'ATTEND' AND EXISTS (SELECT FROM "Presence" past
+      WHERE past."participationId" = place.id AND past.decision = 'APPROVED' AND past."waitingSince" IS NULL
+        AND num_nonnulls(past."noticeId", past."meetingId", past."from") = 0
+        AND (said.id IS NOT NULL OR past."saidById" IS DISTINCT FROM place."guestOfId")
+        AND past."endedAt" > (SELECT max("publishedAt") FROM "PlanVersion"
+          WHERE "eventId" = place."eventId" AND status = 'PUBLISHED')) AS "isBack"
+  FROM "Participation" place LEFT JOIN "Presence" said ON said."participationId" = place.id AND ${ABOUT_EVENT}
+  WHERE place.id = ANY(${[...ids]}::text[]) AND said."waitingSince" IS NULL
+    AND (said.id IS NULL OR (said."saidById" IS DISTINCT FROM place."guestOfId" AND NOT starts_with(said."saidById", ${linkActorId("")})))
+  ORDER BY place."listNumber", place.id`

@@ -92,5 +92,22 @@ export async function endLeave(
     return refuse({ code: "settled_by_mandate" })
   await endPresence(tx, actor, person, row, now, returnMoment(actor, person, row, now))
   await withdrawRounds(tx, [`leave:${row.id}`, `decision:${row.id}`])
+  // Without a yes of their own, a guest would again have the no of their host.
+  const about = { ...WHOLE_EVENT, noticeId: null }
+  const hostsNo = {
+    ...about,
+    answer: "LEAVE",
+    endedAt: null,
+    participation: { guests: { some: { id: participationId } } },
+  } as const
+  const isWhole = row.meetingId === null && row.from === null && row.noticeId === null
+  if (isWhole && (await tx.presence.count({ where: hostsNo })) > 0)
+    await sayPresence(
+      tx,
+      actor,
+      person,
+      { about, fields: answerFields.parse({ answer: "ATTEND" }), seenVersion: null },
+      now,
+    )
   return accept({ eventId, isReturn: row.decision === "APPROVED" && row.beginsAt !== null })
 }

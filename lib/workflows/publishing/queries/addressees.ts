@@ -18,7 +18,7 @@ import { loadDaysLines } from "./event-days"
 import { arrangedInUse } from "./first-lines"
 import { toldByLateChanges, withTold } from "./late-told"
 import { loadMissedOnLeave, loadReturnLines } from "./missed-on-leave"
-import { loadPartySeatChanges, loadToldThroughParty } from "./party-lines"
+import { loadPartyReplyChanges, loadPartySeatChanges, loadToldThroughParty } from "./party-lines"
 import { loadSinceRegistration } from "./registrants"
 
 type Reading = Omit<Writing, "actor">
@@ -67,6 +67,7 @@ export async function remarksOf(
     ...others,
     ...(await loadReturnLines(reading, before, after, remarks)),
     ...moved,
+    ...(await loadPartyReplyChanges(reading, before, after)),
     ...(await loadPartySeatChanges(reading, before, after)),
   ]
 }

@@ -1,7 +1,7 @@
 import type { Told, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
-import { loadPartyContacts } from "@/lib/core/guest-list/queries/party"
+import { loadEnteredReplies, loadPartyContacts } from "@/lib/core/guest-list/queries/party"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { isSame } from "@/lib/kernel/same"
@@ -9,13 +9,14 @@ import { wordsFor } from "@/lib/platform/messages"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { findNamedSeats, type NamedSeat } from "@/lib/session/itineraries/rules/party-seats"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { awayOnlyIn } from "../rules/leave"
 
 type Reading = Omit<Writing, "actor">
 
 const say = wordsOf("itineraries")
 
 const loadContacts = async ({ tx, event }: Reading): Promise<Map<string, string>> =>
-  hasGuestList(event) ? loadPartyContacts(tx, event.id) : new Map()
+  hasGuestList(event) ? loadPartyContacts(tx, event.id, true) : new Map()
 
 /** Words, for a first notice, the name of the reader's table and the seats of those whom they answer for. Callers check permissions. */
 export async function loadPartyLines(
@@ -54,6 +55,34 @@ export async function loadPartySeatChanges(
     if (was === is || !known.has(id)) return []
     const words = say((t) => t("personLines.partySeat", seat.values))
     return [{ id, words, about: about(seat), was, is, meetingId: seat.meetingId }]
+  })
+}
+
+/** Tells whoever answers for somebody that the office has entered their absence, substitute or return. Callers check permissions. */
+export async function loadPartyReplyChanges(
+  reading: Reading,
+  before: PlanSnapshot,
+  after: PlanSnapshot,
+): Promise<Told[]> {
+  const contacts = await loadContacts(reading)
+  if (contacts.size === 0) return []
+  const known = new Set(before.people.map(({ id }) => id))
+  const joining = new Set(after.people.map(({ id }) => id).filter((id) => !known.has(id)))
+  const leaving = awayOnlyIn(after, before)
+  const sayOfParty = wordsOf("guestList")
+  const replies = await loadEnteredReplies(
+    reading.tx,
+    [...contacts.keys()].filter((id) => known.has(id)),
+  )
+  return replies.flatMap(({ id: memberId, name, substituteId, substituteName, isAway, isBack }): Told[] => {
+    const id = contacts.get(memberId)
+    const isNews = isAway ? leaving.has(memberId) || joining.has(substituteId ?? "") : isBack
+    if (!id || !known.has(id) || !isNews) return []
+    const words = sayOfParty((t) => {
+      if (!isAway) return t("told.memberBack", { name })
+      return substituteId ? t("told.memberReplaced", { name, substituteName }) : t("told.partyAway", { names: name })
+    })
+    return [{ id, words, about: `party reply ${memberId}` }]
   })
 }
 

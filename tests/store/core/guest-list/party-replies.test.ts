@@ -5,6 +5,7 @@ import { GET as replyForm } from "@/app/p/[link]/reply/route"
 import { GET as home } from "@/app/p/[link]/route"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
+import { recordReturn } from "@/lib/core/leave/store/periods"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -49,7 +50,13 @@ async function gala(settings = {}) {
   }
   const withReply = async (wanted) =>
     (await loadAttendees(db(), forum.eventId)).flatMap(({ name, reply }) => (reply === wanted ? name : [])).sort()
-  return { ...forum, read, shownFields, send, withReply }
+  /** All that notices have told them, as JSON. */
+  async function heardBy(name) {
+    const where = { participationId: await forum.idOf(name) }
+    const changes = (await db().noticeRecipient.findMany({ where })).flatMap((copy) => JSON.stringify(copy.changes))
+    return changes.join(" ")
+  }
+  return { ...forum, heardBy, read, shownFields, send, withReply }
 }
 
 test("a host's no keeps a table of guests, and takes a plus-one along unless the host says otherwise", async () => {
@@ -92,4 +99,26 @@ test("apologies keep the guests who are ticked", async () => {
   const fields = { version: "1", scope: "event", reason: "", asksGuests: "yes", staying: await idOf("Bo Orr") }
   accepted(await editPlan(FORMS.get("leave"))(await delegateOf("Karl Winter"), fields))
   expect(await withReply("DECLINED")).toEqual(["Al Orr", "Karl Winter"])
+})
+
+const LATER = new Date(NOW.getTime() + 60_000)
+
+test("a host who has declined hears that their guest comes after all, and not of their own answer", async () => {
+  const { actor, eventId, send, publish, idOf, withReply, heardBy } = await gala()
+  accepted(await send("Ruth Adler", { reply: "DECLINED" }))
+  await publish()
+  expect(await heardBy("Ruth Adler")).not.toContain("Martin Adler")
+  const where = { participationId: await idOf("Martin Adler"), endedAt: null }
+  const { id } = await db().presence.findFirstOrThrow({ where })
+  accepted(await editPlan(recordReturn)(actor, { eventId, id }, LATER))
+  await publish()
+  expect(await heardBy("Ruth Adler")).toContain("Martin Adler is expected again.")
+  expect(await withReply("DECLINED")).toEqual(["Ruth Adler"])
+})
+
+test("a host hears that the organiser has entered a guest's no", async () => {
+  const { setCell, publish, heardBy } = await gala()
+  accepted(await setCell("Al Orr", "reply", "DECLINED"))
+  await publish()
+  expect(await heardBy("Karl Winter")).toContain("No longer expected: Al Orr.")
 })
