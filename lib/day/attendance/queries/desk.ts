@@ -118,7 +118,7 @@ export async function deskFor(
   }
   const lines = nameOrder(people, event.settings).map((person): DeskLine => {
     const { id, name, guestOfId, reply, absentDays } = person
-    const { isCalled, isExcused, sessions } = planOf(person)
+    const { isOtherDay, isExcused, sessions } = planOf(person)
     const isAway = staysAway(reply)
     const [partner, ...further] = partnersOf(id)
     const isPlain = speakerIds.has(id)
@@ -129,7 +129,7 @@ export async function deskFor(
       ...basicsOf(id, name),
       guestOfId,
       partnerId: partner && further.length === 0 ? partner.id : null,
-      unexpected: isAway ? reply : isExcused ? "EXCUSED" : absentDays.includes(day) && !isCalled ? "OTHER_DAYS" : null,
+      unexpected: isAway ? reply : isExcused ? "EXCUSED" : isOtherDay ? "OTHER_DAYS" : null,
       isUnanswered: hasReplies && reply === "NONE",
       days: [speakerIds.has(id) && speaker, hasDays && daysText(absentDays, days, words)].filter(Boolean).join(" · "),
       sessions: isAway

@@ -18,8 +18,8 @@ type Known = {
   readonly presence: Presence
 }
 
-/** `isCalled`: a session of the day is for them. `isExcused`: they have leave from each such session. */
-type OwnDay = { readonly isCalled: boolean; readonly isExcused: boolean; readonly sessions: readonly string[] }
+/** `isOtherDay`: it is not among their days, and has no session for them. `isExcused`: they have leave from each of their sessions. */
+type OwnDay = { readonly isOtherDay: boolean; readonly isExcused: boolean; readonly sessions: readonly string[] }
 
 /** What somebody attends on a day: by the published plan, and by their choices if they were added after it. */
 export function planOfDay(
@@ -43,7 +43,7 @@ export function planOfDay(
       .flatMap((question) => question.options)
       .map(({ id, sessions }) => [id, sessions.filter((session) => session.day === day)]),
   )
-  return ({ id, answers }) => {
+  return ({ id, answers, absentDays }) => {
     const chosen = answers.flatMap(({ value, isWaiting }) => (isWaiting ? [] : (options.get(value) ?? [])))
     const isChosen = (meetingId: string): boolean => chosen.some((session) => session.id === meetingId)
     const own = meetings.filter(
@@ -69,9 +69,19 @@ export function planOfDay(
     const others = chosen.filter((session) => !isOff(session) && own.every((meeting) => meeting.id !== session.id))
     const cancelled = chosen.filter(isOff).map(({ title }) => t("places.cancelledChoice", { title }))
     return {
-      isCalled: own.length + others.length > 0,
+      isOtherDay: absentDays.includes(day) && own.length + others.length === 0,
       isExcused: own.length > 0 && attended.length === 0,
       sessions: [...published, ...others.map(withRoom), ...cancelled],
     }
   }
+}
+
+/** The days on which the desk does not expect somebody, and which their badge leaves out. */
+export function findOtherDays(
+  known: Known,
+  days: readonly string[],
+  t: Translator<"guestList">,
+): (person: Attendee) => string[] {
+  const plans = days.map((day) => ({ day, planOf: planOfDay(known, day, t) }))
+  return (person) => plans.filter(({ planOf }) => planOf(person).isOtherDay).map(({ day }) => day)
 }

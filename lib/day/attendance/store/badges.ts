@@ -5,15 +5,19 @@ import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { paletteOf } from "@/lib/core/branding/rules/palette"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf, eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
+import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
+import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { strokeOrder } from "@/lib/core/people/rules/name-order"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
+import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { isHere, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import type { UserActor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -23,9 +27,11 @@ import type { BadgeSheets, BadgeStock } from "@/lib/session/documents/schema/bad
 import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadUnlistedHolderIds } from "@/lib/session/shifts/queries/desk"
 import { asWearers, badgeDays, badgeFace, badgeMark, byGroup } from "../rules/badges"
 import { checkInCode } from "../rules/codes"
+import { findOtherDays } from "../rules/desk-day"
 import type { attendancePaperInput } from "../schema/inputs"
 
 type BadgeChoices = Pick<z.output<typeof attendancePaperInput>, "person" | "stock" | "order">
@@ -44,6 +50,23 @@ async function layOut(
   if (isCongress && stock === "86x56" && !logo && !palette) return { kind: "badges", event: event.title, badges }
   const brand = { logo, palette: palette ?? paletteOf(isCongress ? SEAL_RED : "") }
   return { kind: "badgeSheets", event: event.title, ...layOutBadges(stock), brand, badges }
+}
+
+/** By participation id, the days on which the front desk does not expect these people. */
+async function loadOtherDays(
+  event: EventHead,
+  presence: Presence,
+  ids: readonly string[] | undefined,
+  locale: Locale,
+): Promise<Map<string, string[]>> {
+  if (!hasGuestList(event)) return new Map()
+  const plan = (await latestPublished(db(), event.id))?.snapshot
+  const otherDaysOf = findOtherDays(
+    { plan, drafted: new Map(), questions: await loadQuestions(db(), event.id), presence },
+    eventDays(event).map(({ iso }) => iso),
+    wordsFor(locale, "guestList"),
+  )
+  return new Map((await loadAttendees(db(), event.id, ids)).map((person) => [person.id, otherDaysOf(person)]))
 }
 
 /** Badges with the check-in code of everybody, helpers too, who is not away for the rest of the event, or of one person. Only for those who may issue links; missing ones are made. */
@@ -69,8 +92,7 @@ export async function printBadges(
   const links = await linkTokensFor(actor, eventId, ids)
   if (!links.ok) return links
   const tokens = new Map(links.value.map((link) => [link.participationId, link.path.slice(linkPath("").length)]))
-  const attendees = hasGuestList(event) ? await loadAttendees(db(), eventId, only ? ids : undefined) : []
-  const absentDays = new Map(attendees.map((attendee) => [attendee.id, attendee.absentDays]))
+  const absentDays = await loadOtherDays(event, presence, only ? ids : undefined, when.locale)
   const t = wordsFor(when.locale, "attendance")
   const badges = await Promise.all(
     people.map(async (person) => {

@@ -1,14 +1,17 @@
 import { expect, test } from "vitest"
+import { importScheduleFile } from "@/lib/cli/demo/import-files"
+import { deskFor } from "@/lib/day/attendance/queries/desk"
 import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import { BADGE_STOCKS } from "@/lib/session/documents/schema/badges"
-import { conference, FRIDAY, NOW } from "@/tests/store/core/guest-list/conference"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { NEW_YORK, pretendProfile } from "@/tests/support/office-profile"
 import { collisions, type TextPage, textOf } from "@/tests/support/pdf-text"
 
-freshDatabase()
+freshDatabase({ forEachTest: true })
 
 const PEOPLE = `Name,Organisation,Group
 Amy Young,Acme,North
@@ -53,4 +56,16 @@ test("badges come by surname or by group, with role and days, on every stock", a
     a6: "4 of 8.5×11.0",
     "a6-single": "7 of 4.1×5.8",
   })
+})
+
+test("a speaker's badge names the days on which the desk expects them", async () => {
+  const { actor, eventId, publish } = await conference()
+  const programme = `Date,Start,End,Session,Room,Speaker\n${FRIDAY},11:00,12:00,Bees,Hall,Nadia Khan`
+  accepted(await editPlan(importScheduleFile)(actor, eventId, Buffer.from(programme), "programme.csv"))
+  await publish()
+  const atDesk = async (day) => (await deskFor(actor, eventId, day, NOW, "en")).lines[0].unexpected
+  expect([await atDesk(THURSDAY), await atDesk(FRIDAY)]).toEqual(["OTHER_DAYS", null])
+  const input = attendancePaperInput.parse({ eventId, paper: "badges" })
+  const { bytes } = accepted(await printAttendance(actor, input, { now: NOW, locale: "en" }))
+  expect(wordsOn(await textOf(bytes))).toContain("Fri 15 Jan only")
 })
