@@ -5,6 +5,7 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { takesAnswers } from "../rules/form"
+import { guestsOf } from "../rules/guests"
 import type { Attendee } from "../schema"
 import type { BlankForm, OwnForm, OwnQuestion, PartyMember, PublishedOptions } from "../schema/own"
 import { loadAttendees } from "./attendees"
@@ -52,7 +53,7 @@ export async function loadOwnForm(
   const party = (await loadParty(tx, participationId)).filter(({ isGuest }) => !isGuest)
   const people = await loadAttendees(tx, event.id, [participationId, ...party.map(({ id }) => id)])
   const own = people.find(({ id }) => id === participationId)
-  const guests = people.filter(({ guestOfId }) => guestOfId === participationId)
+  const guests = guestsOf(participationId, people)
   const partners = party.flatMap(({ id, isAnsweredFor }) =>
     people.filter((person) => person.id === id).map((person) => ({ ...person, isAnsweredFor })),
   )
@@ -65,7 +66,7 @@ export const loadOwnParty = ({ participationId }: DelegateActor): Promise<PartyM
 
 /** The guests of the holder of a link. */
 export const loadOwnGuests = async ({ eventId, participationId }: DelegateActor, tx: Tx = db()): Promise<Attendee[]> =>
-  (await loadAttendees(tx, eventId, [participationId])).filter(({ guestOfId }) => guestOfId === participationId)
+  guestsOf(participationId, await loadAttendees(tx, eventId, [participationId]))
 
 /** Whether the holder of a link can answer on the reply form now. */
 export const mayAnswerForm = async (

@@ -28,13 +28,14 @@ const ANSWERED_BY = sql`CASE WHEN NOT ${hasAddress(sql`member`)} THEN coalesce(m
     AND ((${contactOrder(sql`other`)}) < (${contactOrder(sql`member`)}) OR NOT ${sharesAddress(sql`other`, sql`member`)})
   ORDER BY ${contactOrder(sql`other`)} LIMIT 1) END`
 
-/** SQL: the partners and guests of `place`, as `PartyMember`s. Those who share an address answer for each other. */
+/** SQL: the partners and guests of `place`, as `PartyMember`s. Those who share an address answer for each other, and a substitute takes a member's place. */
 export const PARTY = sql`SELECT member.id, (SELECT name FROM "Person" WHERE id = member."personId") AS name,
     member."guestOfId" IS NOT DISTINCT FROM place.id AS "isGuest",
     (${ANSWERED_BY} IS NOT DISTINCT FROM place.id OR ${sharesAddress(sql`member`, sql`place`)}) AS "isAnsweredFor",
     ${hasDeclined(sql`member.id`)} AS "hasDeclined", ${followsHost(sql`member`)} AS "followsHost"
   FROM "Participation" member
-  WHERE (${isPartnerOf(sql`member`, sql`place`)}) OR (member."guestOfId" = place.id AND member."listedUntil" IS NULL)
+  WHERE ((${isPartnerOf(sql`member`, sql`place`)}) OR (member."guestOfId" = place.id AND member."listedUntil" IS NULL))
+    AND NOT EXISTS (SELECT FROM "Presence" said WHERE said."participationId" = member.id AND ${ABOUT_EVENT} AND said."substituteId" IS NOT NULL)
   ORDER BY member."listNumber", member.id`
 
 /** Somebody's partners and guests. Callers check permissions. */

@@ -3,6 +3,10 @@ import type { Attendee, MemberReply, Reply, WantedGuest } from "../schema"
 /** "" for an unnamed guest. */
 export const nameGiven = ({ name, isUnnamed }: Attendee): string => (isUnnamed ? "" : name)
 
+/** The guests of a host, without those whose place a substitute has taken. */
+export const guestsOf = (hostId: string, people: readonly Attendee[]): Attendee[] =>
+  people.filter(({ guestOfId, reply }) => guestOfId === hostId && reply !== "REPLACED")
+
 /** True for a guest whom their host's apologies could cancel. */
 export const isAskedAbout = ({ reply }: Attendee): boolean => reply === "COMING" || reply === "NONE"
 

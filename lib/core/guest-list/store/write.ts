@@ -171,7 +171,11 @@ export async function writeAnswers(
   for (const wanted of all) {
     const before = known.get(wanted.id)
     if (!before) return refuse({ code: "no_such_person" })
-    const change = { before, wanted, party: parties.get(before.id) ?? [] }
+    // A guest who has a substitute stays on the list, although the host's form leaves them out.
+    const party = (parties.get(before.id) ?? []).filter(
+      ({ id, reply }) => reply !== "REPLACED" || wanted.guests?.some((guest) => guest.id === id),
+    )
+    const change = { before, wanted, party }
     const fault = findFault(change, context)
     if (fault) return refuse(fault)
     own.push({ ...change, wanted: withoutDroppedDays(wanted, before, context.questions, context.days.length) })

@@ -42,7 +42,7 @@ const findFormerSubstitute = (
   })
 
 /**
- * Puts a substitute on the event's list, in the group and category of the person they stand for. Somebody of this name
+ * Puts a substitute on the event's list, in the group, category and party of the person they stand for. Somebody of this name
  * and phone who is on the list already is taken as they are. Returns the participation id. Callers have locked the event
  * and asked whether the actor may do it.
  */
@@ -61,11 +61,13 @@ export async function putSubstitute(
       eventId: true,
       groupId: true,
       category: true,
+      guestOfId: true,
+      partnerId: true,
       person: { select: { name: true, unit: true } },
       event: { select: { settings: true } },
     },
   })
-  const { eventId, groupId, category, person, event } = represented
+  const { eventId, groupId, category, guestOfId, person, event } = represented
   const { asksSubstituteDetails, substituteInheritsUnit } = ASSEMBLIES[eventSettings.parse(event.settings).eventType]
   const known = await knownPerson(tx, actor, eventId, { name, phone })
   const same = known ? { personId: known.id } : { standsForId: participationId, person: { name } }
@@ -98,12 +100,15 @@ export async function putSubstitute(
   const data = { name, post, phone, email, unit: substituteInheritsUnit && post === "" ? person.unit : "" }
   const former = asksSubstituteDetails ? await findFormerSubstitute(tx, { ...data, unit: person.unit }) : null
   const { id: personId } = (hasOtherEmail ? null : known) ?? former ?? (await tx.person.create({ data }))
+  const isNamedAsPartner = (await tx.participation.count({ where: { eventId, partnerId: participationId } })) > 0
   const { id } = await insertParticipation(tx, {
     eventId,
     personId,
     groupId,
     category,
     standsForId: participationId,
+    guestOfId,
+    partnerId: represented.partnerId ?? (isNamedAsPartner ? participationId : null),
     diet,
     ...access,
   })

@@ -9,9 +9,11 @@ import { recordReturn } from "@/lib/core/leave/store/periods"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { changeInput } from "@/lib/workflows/late-change/schema"
 import { answerReplyForm } from "@/lib/workflows/personal-page/store/reply"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange } from "@/tests/support/late-change"
 import { conference, NOW } from "./conference"
 
 freshDatabase({ forEachTest: true })
@@ -121,4 +123,18 @@ test("a host hears that the organiser has entered a guest's no", async () => {
   accepted(await setCell("Al Orr", "reply", "DECLINED"))
   await publish()
   expect(await heardBy("Karl Winter")).toContain("No longer expected: Al Orr.")
+})
+
+test("a guest's substitute takes their place in the party, and the host is told", async () => {
+  const { actor, eventId, idOf, heardBy, read, send, withReply } = await gala()
+  const happened = { what: "substitute", who: await idOf("Martin Adler"), scope: "event", name: "Nina Vale" }
+  const blank = { post: "", reason: "", approvedBy: "", phone: "", email: "" }
+  accepted(await makeChange(actor, changeInput.parse({ eventId, happened: { ...happened, ...blank } }), LATER))
+  const substitute = await db().participation.findUniqueOrThrow({ where: { id: await idOf("Nina Vale") } })
+  expect(substitute.guestOfId).toBe(await idOf("Ruth Adler"))
+  expect(await heardBy("Ruth Adler")).toContain("Nina Vale comes instead of Martin Adler.")
+  const form = await read(replyForm, "Ruth Adler")
+  expect([form.includes("Nina Vale"), form.includes("Martin Adler")]).toEqual([true, false])
+  accepted(await send("Ruth Adler", {}))
+  expect(await withReply("REPLACED")).toEqual(["Martin Adler"])
 })
