@@ -48,8 +48,8 @@ const SENDERS: Readonly<Record<string, readonly string[]>> = {
   "lib/workflows/publishing/store/tell-lines.ts": ["change", "coverage"],
   "lib/workflows/publishing/store/tell-staff.ts": ["staff"],
   "lib/workflows/publishing/store/unlisted.ts": ["change"],
-  "lib/workflows/registration/store/admit.ts": ["registration"],
   "lib/workflows/registration/store/mail.ts": ["registration"],
+  "lib/workflows/registration/store/tell.ts": ["registration"],
 }
 
 /** The test of the channel is sent at once, and has no row. */

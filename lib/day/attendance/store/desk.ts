@@ -18,12 +18,12 @@ import { equalsIgnoringCase } from "@/lib/platform/like"
 import { isOnDeskShift, loadUnlistedHolderIds } from "@/lib/session/shifts/queries/desk"
 import { mayKeepDoor } from "../policy"
 import { staysAway } from "../rules/desk"
-import type { deskCheckInInput, helperCheckInInput, helperWalkInInput, walkInInput } from "../schema/desk"
+import type { deskCheckInInput, helperCheckInInput, walkInInput } from "../schema/desk"
 import { seatArrivals } from "./seat-arrivals"
 
 type OnDay = { readonly eventId: string; readonly day: string }
 
-const atDesk = <T>(
+export const atDesk = <T>(
   actor: Actor,
   { eventId, day }: OnDay,
   now: Date,
@@ -98,7 +98,7 @@ export const checkInAtDesk = (
   })
 
 /** Today's desk of somebody whose shift opens it. Their link answers for nobody else, so the program writes in their name. */
-const atHelperDesk = <T>(
+export const atHelperDesk = <T>(
   helper: DelegateActor,
   now: Date,
   work: (writing: Writing, day: string) => Promise<Outcome<T>>,
@@ -123,10 +123,10 @@ export const checkInAsHelper = (
     return written.ok && isHere ? admitArrivals(writing, day, [id]) : written
   })
 
-type WalkIn = { readonly id: string; readonly name: string }
+export type WalkIn = { readonly id: string; readonly name: string }
 
 /** Adds somebody to the list for this day, with their choices, and checks them in. Refusals: walk_in_listed, walk_in_beyond_limit. */
-async function writeWalkIn(
+export async function writeWalkIn(
   writing: Writing,
   input: Omit<z.output<typeof walkInInput>, "eventId">,
 ): Promise<Outcome<WalkIn>> {
@@ -151,17 +151,3 @@ async function writeWalkIn(
   const seated = written.ok ? await seatArrivals(writing, day, [added.value]) : written
   return seated.ok ? accept({ id: added.value, name }) : seated
 }
-
-export const addWalkIn = (actor: Actor, input: z.output<typeof walkInInput>, now: Date): Promise<Outcome<WalkIn>> =>
-  atDesk(actor, input, now, (writing) => writeWalkIn(writing, input))
-
-/** The same for a helper, who cannot pass the event's limit. Further refusal: walk_in_no_place. */
-export const addWalkInAsHelper = (
-  helper: DelegateActor,
-  input: z.output<typeof helperWalkInInput>,
-  now: Date,
-): Promise<Outcome<WalkIn>> =>
-  atHelperDesk(helper, now, async (writing, day): Promise<Outcome<WalkIn>> => {
-    if ((await countFreePlaces(writing.tx, writing.event.id)) <= 0) return refuse({ code: "walk_in_no_place" })
-    return writeWalkIn(writing, { ...input, day })
-  })

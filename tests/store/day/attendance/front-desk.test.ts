@@ -7,7 +7,7 @@ import { loadWalkInOffer } from "@/lib/day/attendance/queries/walk-in"
 import { checkInCode } from "@/lib/day/attendance/rules/codes"
 import { findAtDesk } from "@/lib/day/attendance/rules/desk"
 import { printBadges } from "@/lib/day/attendance/store/badges"
-import { addWalkIn, checkInAtDesk } from "@/lib/day/attendance/store/desk"
+import { checkInAtDesk } from "@/lib/day/attendance/store/desk"
 import { enterAttendance, voidEntries } from "@/lib/day/attendance/store/enter"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -17,6 +17,9 @@ import { addHolder } from "@/lib/session/shifts/store/holders"
 import { saveShift, sendRota } from "@/lib/session/shifts/store/shifts"
 import { unlistedId } from "@/lib/session/tasks/schema/choices"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { addWalkIn } from "@/lib/workflows/registration/store/walk-in"
+import { countUnpublished } from "@/lib/workflows/review/queries/changes"
+import { switchOn } from "@/tests/store/core/channels/sending"
 import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -250,4 +253,23 @@ test("a helper adds a walk-in with the day's choices, during their shift and wit
   await walkIn({ name: "Al Orr", isBeyondLimit: "true" })
   expect(await table()).not.toHaveProperty("Al Orr")
   expect(await read(helperDesk)).not.toContain('name="name"')
+})
+
+test("a walk-in is mailed their schedule at once, and needs no new version", async () => {
+  const forum = await conference()
+  const { actor, eventId } = forum
+  await forum.addProgramme()
+  accepted(await forum.addPeople(PEOPLE))
+  await switchOn({ kind: "mail", url: "smtp://mail.invalid", sign: "office@example.org" })
+  await forum.publish()
+  const ida = {
+    name: "Ida Moss",
+    unit: "",
+    email: "ida@example.org",
+    answers: await forum.byIds({ Workshop: "Coins" }),
+  }
+  accepted(await editPlan(addWalkIn)(actor, { eventId, day: THURSDAY, ...ida }, MORNING))
+  const mails = await db().outboxMessage.findMany({ where: { payload: { path: ["to"], equals: ida.email } } })
+  expect(mails).toMatchObject([{ payload: { text: expect.stringMatching(/Coins.*Studio/) } }])
+  expect((await countUnpublished(actor, eventId, MORNING))?.count).toBe(0)
 })
