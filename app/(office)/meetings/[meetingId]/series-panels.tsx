@@ -35,7 +35,7 @@ export async function SeriesDates({ actor, meetingId }: Props): Promise<ReactNod
     ({ to }, at) => to > toMinutes(now) || series.dates.slice(0, at + 2).some(({ id }) => id === meetingId),
   )
   const change = small.mayRun && series.currentId && (
-    <LinkButton size="sm" href={`/meetings/${series.currentId}/edit?scope=${series.currentScope}`}>
+    <LinkButton size="sm" href={`/meetings/${series.currentId}/edit?scope=all`}>
       {t("change")}
     </LinkButton>
   )

@@ -17,8 +17,6 @@ export type SeriesHead = {
   readonly counts: Readonly<Record<Exclude<SeriesScope, "one">, number>> | null
   /** The first date to come that has the usual hours, room and people of the last. A change of the series starts from it. */
   readonly currentId: string | undefined
-  /** "following" if earlier dates to come have other customs, so that the form counts from the day that it shows. */
-  readonly currentScope: Exclude<SeriesScope, "one">
   readonly dates: readonly (Pick<HeldDate["meeting"], "id" | "eventId" | "from" | "to" | "place" | "isCancelled"> & {
     readonly isException: boolean
   })[]
@@ -70,7 +68,6 @@ export async function seriesOfMeeting(
     rule: series.rule,
     isOpenEnded: goesOn(series),
     currentId: current?.meeting.id,
-    currentScope: last && current !== usual[0] ? "following" : "all",
     dates,
     counts: inScope("one") > 0 ? { following: inScope("following"), all: inScope("all") } : null,
   }

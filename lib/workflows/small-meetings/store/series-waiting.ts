@@ -35,7 +35,7 @@ async function askToExtend({ actor, now, locale, events }: WaitingInput, anyId: 
       kind: t("dates"),
       sentence: t("extend.sentence", { title, day: dayLabel(due, small.event.zone, locale) }),
       detail: plan.ok ? t("extend.detail", { count: fresh.length, clashes }) : "",
-      href: `/meetings/${meetingId}/edit?scope=${head.currentScope}`,
+      href: `/meetings/${meetingId}/edit?scope=all`,
       button: t(isFree ? "extend.button" : "change"),
       marks: "meetings",
       ...(isFree && { press }),
