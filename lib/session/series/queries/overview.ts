@@ -2,6 +2,7 @@ import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { goesOn } from "../rules/open-end"
 import { laterDates, overviewLines } from "../rules/overview"
 import type { LaterDates } from "../schema"
 import { loadOwnDates } from "./own-dates"
@@ -26,7 +27,8 @@ export async function loadSeriesLines(tx: Tx, event: EventHead): Promise<SeriesL
     if (own.length === 0) return { dates: [], lines: [t(later.length > 0 ? "overview.noneForYou" : "overview.none")] }
     const key = `${locale} ${own.map(({ meeting }) => [meeting.id, meeting.from, meeting.to, meeting.place])}`
     const wording = { zone: event.zone, locale, t, bookings: wordsFor(locale, "bookings") }
-    const lines = known.get(key) ?? overviewLines(own, series.rule, wording)
+    const staysOn = goesOn(series) && own.at(-1)?.id === later.at(-1)?.id
+    const lines = known.get(key) ?? overviewLines(own, { rule: series.rule, goesOn: staysOn }, wording)
     known.set(key, lines)
     return { dates: own.map(({ meeting }) => meeting), lines }
   }

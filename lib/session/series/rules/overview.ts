@@ -51,10 +51,10 @@ function runsOf(slots: readonly Slot[]): Slot[][] {
   return runs
 }
 
-/** Says when and where these dates are, as they now stand, in the order of time. Exceptions follow the rule that they interrupt. */
+/** Says when and where these dates are, as they now stand, in the order of time. Exceptions follow the rule that they interrupt. `goesOn`: more dates will follow the last. */
 export function overviewLines(
   dates: readonly HeldDate[],
-  rule: string,
+  { rule, goesOn }: { readonly rule: string; readonly goesOn: boolean },
   { zone, locale, t, bookings }: Wording,
 ): string[] {
   const slots = dates.map(({ meeting: { from, to, place } }): Slot => {
@@ -79,7 +79,7 @@ export function overviewLines(
     t("overview.ruled", {
       opens: String(earlier.length === 0),
       from: shortIsoDay(first.day, locale),
-      to: shortIsoDay(regular.at(-1)?.day ?? first.day, locale),
+      to: goesOn && regular.at(-1) === slots.at(-1) ? "none" : shortIsoDay(regular.at(-1)?.day ?? first.day, locale),
       where: first.where,
       often: oftenWords(repeat, bookings),
       others: String(left.length > gaps.length),
