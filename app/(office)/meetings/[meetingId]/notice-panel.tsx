@@ -4,6 +4,7 @@ import { LinkButton } from "@/components/ui/button"
 import { CopyButton } from "@/components/ui/copy-button"
 import { FileLink } from "@/components/ui/file-link"
 import { FoldedNames } from "@/components/ui/folded-names"
+import { Link } from "@/components/ui/link"
 import { Callout, Panel } from "@/components/ui/panel"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { eventsWithUnreached } from "@/lib/core/notices/queries/unreached"
@@ -25,8 +26,11 @@ import { CheckNoticeButtons, SendNoticeButton } from "./notice-buttons"
 
 const TONES = { unsent: "amber", changed: "amber", checking: "blue", sent: "pine" } as const
 
-/** Those whom no message will reach, by name. */
-async function UnreachedPeople({ people }: { people: readonly Unreached[] }) {
+/** An office that has addresses for nobody tells people by hand, and needs no links to add them. */
+const MOST_LINKED = 3
+
+/** Those whom no message will reach, by name. `peoplePath`: where their details are edited, or null if the reader may not. */
+async function UnreachedPeople({ people, peoplePath }: { people: readonly Unreached[]; peoplePath: string | null }) {
   const t = await getTranslations("smallMeetings.notice")
   const nameOf = ({ name, unit, phone }: Unreached): string => {
     const details = [unit === name ? "" : unit, phone].filter(Boolean).join(" ")
@@ -45,6 +49,11 @@ async function UnreachedPeople({ people }: { people: readonly Unreached[] }) {
           </div>
         ),
       )}
+      {(peoplePath && people.length <= MOST_LINKED ? groups[0][1] : []).map(({ id, name }) => (
+        <Link key={id} href={`${peoplePath}/${id}`} className="mb-1 block py-0.5 text-blue">
+          {t("addAddress", { name })}
+        </Link>
+      ))}
       <p className="m-0 text-ink-2">{t("unreachedHint")}</p>
     </Callout>
   )
@@ -150,7 +159,7 @@ export async function NoticePanel({ meetingId, untold }: Props) {
         ))}
         {texts.length > 0 ? <p className="m-0 text-[13px] text-ink-2">{t("ownPart")}</p> : null}
         {state !== "sent" && pageData.unreached.length > 0 && !isOver ? (
-          <UnreachedPeople people={pageData.unreached} />
+          <UnreachedPeople people={pageData.unreached} peoplePath={mayRun ? `/events/${event.id}/people` : null} />
         ) : null}
       </div>
     </Panel>

@@ -240,7 +240,9 @@ export async function invitedBy(
       const [first] = mentions
       if (!first || who.without.includes(first.key)) return []
       const calls = mentions.flatMap((mention) => mention.calls ?? [])
-      return [calls.length > 0 ? { ...first, calls, part: "OBSERVER" } : first]
+      const given = (field: "phone" | "email"): string => mentions.find((mention) => mention[field])?.[field] ?? ""
+      const person = { ...first, phone: given("phone"), email: given("email") }
+      return [calls.length > 0 ? { ...person, calls, part: "OBSERVER" } : person]
     })
     .map((person) => ({ ...person, part: who.parts[person.key] ?? person.part }))
   const listed = await inOrder({ people: named, pastedKeys: pasted.people.map(({ key }) => key) }, who, body, day, tx)

@@ -281,12 +281,29 @@ test("the mail with an agenda names the meeting's files", async () => {
   expect(toAnn(await deliver())[0].text).toContain("Figures")
 })
 
-test("after a change of the following dates, the series is changed and counted from the first of them", async () => {
+test("a change of the series from the date that stands for it reaches the earlier dates, which keep their room", async () => {
   const { admin, sentSeries, edit, on, rooms, pass } = await weeklyOffice()
   await sentSeries()
-  const { id } = await on("2027-03-01")
-  const head = async () => seriesOfMeeting(admin, await smallMeetingFor(admin, id), pass())
-  expect(await head()).toMatchObject({ currentId: id, currentScope: "all" })
+  const { id, roomId } = await on("2027-03-01")
   accepted(await edit(await on("2027-03-15"), "following", { roomId: rooms.Oak }))
-  expect(await head()).toMatchObject({ currentId: (await on("2027-03-15")).id, currentScope: "following" })
+  const { currentId } = await seriesOfMeeting(admin, await smallMeetingFor(admin, id), pass())
+  const current = await on("2027-03-15")
+  expect(currentId).toBe(current.id)
+  accepted(await edit(current, "all", { joinUrl: "https://meet.example.org/new" }))
+  expect(await on("2027-03-01")).toMatchObject({ roomId, joinUrl: "https://meet.example.org/new" })
+})
+
+test("a series without an end is announced without one", async () => {
+  const { sentSeries } = await weeklyOffice()
+  expect(toAnn(await sentSeries({ rule: "FREQ=MONTHLY;BYDAY=1MO" }))[0].text).toMatch(
+    /Later dates: .* from Apr 5 until further notice/,
+  )
+})
+
+test("an address that is pasted for somebody on the list is kept", async () => {
+  const { sentSeries, edit, on, people } = await weeklyOffice()
+  await db().person.update({ where: { id: people.Cy }, data: { email: "" } })
+  await sentSeries()
+  accepted(await edit(await on("2027-03-01"), "one", { names: "Cy cy@audit.example" }))
+  expect(await db().person.findUnique({ where: { id: people.Cy } })).toMatchObject({ email: "cy@audit.example" })
 })
