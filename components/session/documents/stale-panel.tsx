@@ -6,7 +6,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { momentLabel } from "@/lib/kernel/zoned"
 import type { PrintSheet } from "@/lib/session/documents/queries/print-sheet"
-import { taskWords } from "@/lib/session/documents/rules/cards/changes"
+import { listCardChanges } from "@/lib/session/documents/rules/cards/changes"
 import { printVariant } from "@/lib/session/documents/rules/printed/history"
 import { PrintLinks } from "./print-links"
 import { printSource } from "./print-source"
@@ -21,21 +21,13 @@ export async function StalePanel({ eventId, zone, version, sheet, small }: Props
   const { cards, cardChoices, sheets, meeting } = sheet
   const href = (kind: string, more: Record<string, string> = {}) =>
     `/api/events/${eventId}/documents/${kind}?${new URLSearchParams({ version, meeting: meeting.id, ...more })}`
-  const lines = [
-    ...cards.remove.map((card) => ({ id: `- ${card.id}`, seat: card.seat, name: card.name, what: t("cards.remove") })),
-    ...cards.print.map((task) => ({
-      id: task.card.id,
-      seat: task.card.seat,
-      name: task.card.name,
-      what: taskWords({ t }, task),
-    })),
-  ]
+  const { lines, total } = listCardChanges({ t }, cards)
   if (lines.length + sheets.length === 0) return null
   const opens = ({ what, format }: { what: string; format: string }) => t("desk.opens", { what, format })
   return (
     <Panel
       title={t("reprint.title")}
-      aside={lines.length > 0 ? t("cards.total", { print: cards.print.length, remove: cards.remove.length }) : null}
+      aside={lines.length > 0 ? total : null}
       actions={
         lines.length > 0 ? (
           <>
@@ -96,7 +88,7 @@ export async function StalePanel({ eventId, zone, version, sheet, small }: Props
         <ol className="m-0 list-none p-0">
           {lines.slice(0, LISTED).map((line, index) => (
             <li
-              key={line.id}
+              key={`${line.id} ${line.seat} ${line.what}`}
               className="flex flex-wrap items-baseline gap-x-4 gap-y-0.5 border-line-2 border-b px-4 py-1.5 text-[15px] last:border-b-0"
             >
               <span className="w-7 shrink-0 text-right text-[14px] text-ink-2 tabular-nums">{index + 1}</span>

@@ -1,3 +1,4 @@
+import { withOrderedCards } from "../rules/cards/changes"
 import { cardFacts } from "../rules/cards/facts"
 import type { Paper } from "../rules/paper"
 import { choicesOf } from "../rules/printed/choices"
@@ -5,7 +6,7 @@ import { changedTables } from "../rules/printed/stale"
 import { changesToList, postsPrinted, staleCards } from "../rules/printed/stale-cards"
 import { translateCards } from "../rules/printed/worded"
 import type { DocumentInput } from "../schema"
-import type { CardFact, StaleCards } from "../schema/cards"
+import type { CardFact, LoadOrderedCards, StaleCards } from "../schema/cards"
 import { loadMealChoiceTimes } from "./diners"
 import { printedRecords } from "./prints"
 import { staleWhole } from "./stale-whole"
@@ -25,7 +26,12 @@ export type Cards = { ask: DocumentInput; stale: StaleCards | undefined; facts: 
  * The cards to print, and which printed ones are outdated. Changed cards use the same choice of posts as the first
  * ones. Stored contents are in the office's language, printed text is in the reader's.
  */
-export async function cardsToPrint(paper: Paper, kept: Paper, asked: DocumentInput): Promise<Cards> {
+export async function cardsToPrint(
+  paper: Paper,
+  kept: Paper,
+  asked: DocumentInput,
+  loadOrdered?: LoadOrderedCards,
+): Promise<Cards> {
   if (asked.kind !== "name-cards" && asked.kind !== "card-changes") return { ask: asked, stale: undefined, facts: [] }
   const meetingId = asked.meeting ?? ""
   if (asked.kind === "name-cards" && asked.only === "all")
@@ -36,5 +42,7 @@ export async function cardsToPrint(paper: Paper, kept: Paper, asked: DocumentInp
   const now = cardFacts(kept, meetingId, all) ?? []
   const mealTimes = await loadMealChoiceTimes(paper.plan.event.id, meetingId, records)
   const found = (ask.kind === "card-changes" ? changesToList : staleCards)(records, now, mealTimes)
-  return { ask, stale: translateCards(kept, paper, meetingId, found), facts: found.print.map((task) => task.card) }
+  const ordered = ask.kind === "card-changes" ? await loadOrdered?.(paper.plan.event.id, meetingId, paper.locale) : []
+  const stale = withOrderedCards(paper, meetingId, translateCards(kept, paper, meetingId, found), ordered)
+  return { ask, stale, facts: found.print.map((task) => task.card) }
 }

@@ -19,6 +19,7 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { StaleWhole } from "../rules/printed/outdated"
 import { hasNameList } from "../rules/programme/session-lists"
 import type { DocumentInput, DocumentKind } from "../schema"
+import type { LoadOrderedCards } from "../schema/cards"
 import type { PrintedRecord, StalePrints } from "../schema/printed"
 import { type StaleCatering, staleCateringLists } from "./catering"
 import { forMeeting, planToPrint } from "./plan"
@@ -62,6 +63,7 @@ export async function printPageData(
   wanted: DocumentInput["version"],
   meetingId?: string,
   locale: Locale = officeLocale(),
+  loadOrderedCards?: LoadOrderedCards,
 ): Promise<PrintPageData | null> {
   const access = await eventFor(actor, eventId)
   if (!access) return null
@@ -81,7 +83,7 @@ export async function printPageData(
   if (isUnpublished && !isSeatedAtTables(found.value.plan, meetingId)) {
     const draft = await planToPrint(actor, eventId, "draft")
     if (draft.ok && isSeatedAtTables(draft.value.plan, meetingId))
-      return printPageData(actor, eventId, "draft", meetingId, locale)
+      return printPageData(actor, eventId, "draft", meetingId, locale, loadOrderedCards)
   }
   const meetings = meetingsOf(found.value.plan, followsCongressRules)
   const ended = await pastMeetings(db(), eventId, clock.now())
@@ -93,13 +95,14 @@ export async function printPageData(
     candidates[0]
   const records = await printedRecords(eventId)
   const shown = chosen && typeof wanted === "object" ? await planToPrint(actor, eventId, wanted, chosen.id) : found
+  const ordered = chosen && (await loadOrderedCards?.(eventId, chosen.id, locale))
   const of = shown.ok ? shown.value : found.value
   return {
     event: access.event,
     versions,
     version: found.value.version,
     meetings,
-    sheet: chosen ? await printSheet(await forMeeting(of, chosen.id), chosen, records, locale) : null,
+    sheet: chosen ? await printSheet(await forMeeting(of, chosen.id), chosen, records, locale, ordered) : null,
     stale: await stalePrints(access.event),
     staleWhole: await staleWhole(eventId),
     offersCateringList: !followsCongressRules && maySeePersonalData(actor, access.membership),

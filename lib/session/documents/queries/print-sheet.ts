@@ -8,6 +8,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { releaseHeads } from "@/lib/seating/queries/release"
 import type { ReleaseHead } from "@/lib/seating/schema/release"
 import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
+import { withOrderedCards } from "../rules/cards/changes"
 import { type ChartAdvice, chartWays } from "../rules/chart/advice"
 import { findDinner } from "../rules/dinner/dinner"
 import { floorPlanFits } from "../rules/dinner/floor-plan"
@@ -19,7 +20,7 @@ import { cardChoices } from "../rules/printed/stale-cards"
 import { translateCards } from "../rules/printed/worded"
 import { type RareName, rareNames } from "../rules/rare-names"
 import { tablePlanDocument } from "../rules/table-plan"
-import type { StaleCards } from "../schema/cards"
+import type { OrderedCard, StaleCards } from "../schema/cards"
 import type { SheetFit } from "../schema/dinner"
 import type { PrintedRecord, StaleSheet } from "../schema/printed"
 import { loadMealChoiceTimes } from "./diners"
@@ -70,6 +71,7 @@ export async function printSheet(
   meeting: PrintMeeting,
   all: readonly PrintedRecord[],
   locale: Locale,
+  ordered?: readonly OrderedCard[],
 ): Promise<PrintSheet> {
   // The contents of prints are stored in the office's language, whoever prints.
   const assembly = assemblyOf(access.event)
@@ -114,7 +116,7 @@ export async function printSheet(
     },
     ways: hasChart ? waysOf(paper, meeting.id, ["", ...sections.map(({ area }) => area)]) : {},
     rare: rareNames(paper, meeting.id, printFontCoverage()),
-    cards: translateCards(paper, shown, meeting.id, stale.cards),
+    cards: withOrderedCards(paper, meeting.id, translateCards(paper, shown, meeting.id, stale.cards), ordered),
     cardChoices: cardChoices(records),
     sheets: stale.sheets,
   }

@@ -1,3 +1,4 @@
+import type { Locale } from "@/lib/kernel/locale"
 import type { DocumentHead, DocumentInput } from "../schema"
 
 /** The contents and seat of a card. Compared with the printed ones. */
@@ -63,7 +64,17 @@ export type StaleCards = {
   print: CardTask[]
   /** Cards to remove, because the person no longer sits there. */
   remove: { id: string; name: string; seat: string; seatId: string }[]
+  /** The steps of the unfinished tasks for these cards, in their order. */
+  ordered?: readonly OrderedCard[]
 }
+
+/**
+ * A step that a task asks for, in the reader's language. `id`: a participation, or null for all cards.
+ * `to`: the id of the seat, or of the hall for all cards. Null for a card that is taken away.
+ */
+export type OrderedCard = { id: string | null; to: string | null; seat: string; name: string; what: string }
+/** Tasks come later in the list of modules, so the caller supplies this. */
+export type LoadOrderedCards = (eventId: string, meetingId: string, locale: Locale) => Promise<OrderedCard[]>
 
 export type CardChangesDocument = {
   head: DocumentHead

@@ -29,7 +29,7 @@ import { contentsOf } from "../rules/printed/contents"
 import { peopleOn } from "../rules/printed/people-on"
 import { withoutPeople } from "../rules/without-people"
 import { BRANDED_KINDS, type DocumentInput, hasFormat } from "../schema"
-import type { StaleCards } from "../schema/cards"
+import type { LoadOrderedCards, StaleCards } from "../schema/cards"
 import { makeFile } from "./make-file"
 import { recordPrint } from "./print-record"
 
@@ -66,7 +66,7 @@ type Prepared = Cards & {
   /** The people whose slips, or the tables whose cards, are printed; undefined = all. */
   readonly only: ReadonlySet<string> | undefined
 }
-type When = { readonly now: Date; readonly locale: Locale }
+export type When = { readonly now: Date; readonly locale: Locale; readonly loadOrderedCards?: LoadOrderedCards }
 type FindPlan = (version: DocumentInput["version"], meeting?: string) => ReturnType<typeof planToPrint>
 
 const paperOf = (
@@ -122,7 +122,8 @@ export async function prepare(
   const codes = withCodes ? await personalCodes(actor, paper) : accept(new Map<string, string>())
   if (!codes.ok) return codes
   const only = asked.only === "changed" ? await loadChangedParts(kept, asked) : undefined
-  return accept({ paper, kept, codes: codes.value, only, ...(await cardsToPrint(paper, kept, asked)) })
+  const cards = await cardsToPrint(paper, kept, asked, when.loadOrderedCards)
+  return accept({ paper, kept, codes: codes.value, only, ...cards })
 }
 
 /** Every print is in the audit log; those of versions and approved releases are also recorded with their contents. */

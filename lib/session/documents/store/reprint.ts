@@ -1,7 +1,6 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
 import { downloadName } from "@/lib/kernel/download-name"
-import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
@@ -10,7 +9,7 @@ import { staleWhole } from "../queries/stale-whole"
 import type { StaleMeeting } from "../rules/printed/outdated"
 import { cardChoices } from "../rules/printed/stale-cards"
 import { documentInput } from "../schema"
-import { type PrintedFile, type PrintRefusal, printDocument } from "./print"
+import { type PrintedFile, type PrintRefusal, printDocument, type When } from "./print"
 
 /** What this user may not print, or what is empty by now, does not stop the rest. */
 const SKIPPED: readonly PrintRefusal["code"][] = ["nothing_to_print", "nothing_changed", "not_allowed", "needs_hidden"]
@@ -42,7 +41,7 @@ export function asksOf({ meetingId: meeting, version, cards, sheets, records }: 
 export async function reprintStale(
   actor: UserActor,
   eventId: string,
-  when: { now: Date; locale: Locale },
+  when: When,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })

@@ -27,6 +27,10 @@ import { loadCardTaskSteps } from "./card-moves"
 export type CardStep = {
   readonly key: string
   readonly kind: "move" | "make" | "putBack" | "remove" | "reprint" | "layAll"
+  /** Null for `layAll`. */
+  readonly participationId: string | null
+  /** The id of the seat or hall where it ends. */
+  readonly toId: string | null
   readonly name: string | null
   readonly from: SeatName | null
   readonly to: SeatName | null
@@ -129,6 +133,8 @@ export async function loadCardLists(
         const steps = (byMeeting.get(meetingId) ?? []).map((move) => ({
           key: `${move.card} ${move.from} ${move.part} ${move.isUnpublished}`,
           kind: kindOf(move, ofList),
+          participationId: isHallChange(move) ? null : holderOf(move),
+          toId: move.to,
           name: isHallChange(move) ? hall : (names.get(holderOf(move)) ?? null),
           from: seats.get(move.from) ?? null,
           to: seats.get(move.to) ?? null,

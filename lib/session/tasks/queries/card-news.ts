@@ -15,7 +15,7 @@ const MOST_NAMED = 6
 const canBeNamed = (parts: readonly CardPart[]): boolean =>
   parts.length > 0 && parts.flatMap(({ meetings }) => meetings).flatMap(({ steps }) => steps).length <= MOST_NAMED
 
-function wordStep({ kind, name, from, to }: CardStep, locale: Locale): string {
+export function wordStep({ kind, name, from, to }: CardStep, locale: Locale): string {
   const t = wordsFor(locale, "tasks")
   const seat = (at: CardStep["from"]): string =>
     at ? seatWords(at, wordsFor(locale, "changes")) : t("cardMoves.formerSeat")

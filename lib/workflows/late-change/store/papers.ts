@@ -10,6 +10,7 @@ import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
 import { asksOf } from "@/lib/session/documents/store/reprint"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { loadOrderedCards } from "@/lib/session/tasks/queries/ordered-cards"
 import { changesOf } from "../queries/page-data"
 import { headingOf, peopleNamed } from "../rules/record"
 import { changeSheet } from "../rules/sheet"
@@ -98,6 +99,6 @@ export async function printChange(
       title: ({ t }) =>
         t("title.lateChange", { name: record.subject.name, what: t(`change.what.${headingOf(record)}`) }),
     },
-    when,
+    { ...when, loadOrderedCards },
   )
 }

@@ -5,10 +5,12 @@ import { recordReturn } from "@/lib/core/leave/store/periods"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { NO_LINKS } from "@/lib/kernel/link-address"
 import { db } from "@/lib/platform/db"
+import { documentInput } from "@/lib/session/documents/schema"
 import { loadCardLists } from "@/lib/session/tasks/queries/card-list"
 import { loadCardTaskHistory } from "@/lib/session/tasks/queries/card-moves"
 import { taskPaperInput } from "@/lib/session/tasks/schema"
 import { finishCardTasks } from "@/lib/session/tasks/store/auto-finish"
+import { printDocumentWithTasks } from "@/lib/session/tasks/store/card-papers"
 import { printTasks } from "@/lib/session/tasks/store/papers"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { acceptTask } from "@/lib/session/tasks/store/work"
@@ -64,6 +66,13 @@ async function cardDesk(email = "cards@example.org") {
       await db().meeting.update({ where: { id: session.opening }, data: { roomId } })
       await db().seatingPlan.update({ where: { id: session.planId }, data: { hallId } })
       await published(session)
+    },
+    async print(kind: string): Promise<string> {
+      const asked = documentInput.parse({ kind, meeting: session.opening })
+      const { bytes } = accepted(
+        await printDocumentWithTasks(organiser, eventId, asked, { now: later(5), locale: "zh-CN" }),
+      )
+      return (await textInFile(Buffer.from(bytes))).replace(/\s/g, "")
     },
     async notebook(): Promise<string> {
       const asked = taskPaperInput.parse({ eventId, paper: "notebook" })
@@ -273,4 +282,17 @@ test("a new hall ends the earlier moves, and single cards are named again once a
   await db().task.updateMany({ where: { oneOff: true }, data: { status: "DONE" } })
   await leave("张三")
   expect(await untold()).toContain("张三：从1排3座撤下")
+})
+
+test("the printed list of changes has the task's steps, also when the seats are again as printed", async () => {
+  const { print, leave, tell, comeBack, changeHall } = await cardDesk("")
+  await print("name-cards")
+  await leave("赵四")
+  await tell()
+  await comeBack("赵四")
+  expect(await print("card-changes")).toMatch(/赵四原有调整：撤下桌牌.*赵四新增调整.*放回摆放1张，撤下0张/)
+  await changeHall()
+  const inNewHall = await print("card-changes")
+  expect(inNewHall).toContain("会场已改为影剧院")
+  expect(inNewHall).not.toContain("赵四")
 })

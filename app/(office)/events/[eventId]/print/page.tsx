@@ -15,6 +15,7 @@ import { dayLabel, momentLabel, timeLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { type PrintPageData, printPageData } from "@/lib/session/documents/queries/page-data"
 import { documentInput } from "@/lib/session/documents/schema"
+import { loadOrderedCards } from "@/lib/session/tasks/queries/ordered-cards"
 import { CateringRow } from "./catering-row"
 import { MeetingPapers } from "./meeting-papers"
 import { OtherPrints } from "./other-prints"
@@ -35,7 +36,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
   const asked = await searchParams
   const wanted = documentInput.shape.version.safeParse(asked.version).data ?? "latest"
   const meeting = documentInput.shape.meeting.safeParse(asked.meeting).data
-  const pageData = await printPageData(actor, eventId, wanted, meeting, (await getLocale()) as Locale)
+  const pageData = await printPageData(actor, eventId, wanted, meeting, (await getLocale()) as Locale, loadOrderedCards)
   if (!pageData) notFound()
   const t = await getTranslations("documents")
   const { sheet } = pageData

@@ -42,7 +42,11 @@ export function peopleOn(
       return meeting ? [...new Set([...meeting.chair, ...meeting.speak, ...meeting.attend])] : []
     case "card-changes":
       return [
-        ...new Set([...(stale?.print.map(({ card }) => card.id) ?? []), ...(stale?.remove.map(({ id }) => id) ?? [])]),
+        ...new Set([
+          ...(stale?.print.map(({ card }) => card.id) ?? []),
+          ...(stale?.remove.map(({ id }) => id) ?? []),
+          ...(stale?.ordered?.flatMap(({ id }) => id ?? []) ?? []),
+        ]),
       ]
     case "name-cards":
       return input.only === "changed"

@@ -1,10 +1,10 @@
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
 import { documentInput } from "@/lib/session/documents/schema"
-import { printDocument } from "@/lib/session/documents/store/print"
+import { printDocumentWithTasks } from "@/lib/session/tasks/store/card-papers"
 import { answerWith } from "../answer"
 
-const print = runAside("lib/session/documents/store/print", { printDocument })
+const print = runAside("lib/session/tasks/store/card-papers", { printDocumentWithTasks })
 
 /** One document of an event. See documentInput for what can be asked. */
 export const GET = route(

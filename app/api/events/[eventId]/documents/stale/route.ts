@@ -1,9 +1,9 @@
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
-import { reprintStale } from "@/lib/session/documents/store/reprint"
+import { reprintStaleWithTasks } from "@/lib/session/tasks/store/card-papers"
 import { answerWith } from "../answer"
 
-const reprint = runAside("lib/session/documents/store/reprint", { reprintStale })
+const reprint = runAside("lib/session/tasks/store/card-papers", { reprintStaleWithTasks })
 
 /** Everything that changed since it was printed, as one zip. */
 export const GET = route(
