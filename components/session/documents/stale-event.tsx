@@ -4,11 +4,12 @@ import { Callout } from "@/components/ui/panel"
 import type { StaleWhole } from "@/lib/session/documents/rules/printed/outdated"
 import type { StalePrints } from "@/lib/session/documents/schema/printed"
 
-type Props = { eventId: string; stale: readonly StalePrints[]; whole: StaleWhole }
+/** `others`: the titles of the outdated papers of other modules. */
+type Props = { eventId: string; stale: readonly StalePrints[]; whole: StaleWhole; others: readonly string[] }
 
 /** The outdated papers of the event and of its meetings, and one link that prints everything again. */
-export async function StaleEvent({ eventId, stale, whole }: Props) {
-  if (stale.length === 0 && whole.programme.length === 0 && whole.slips.size === 0) return null
+export async function StaleEvent({ eventId, stale, whole, others }: Props) {
+  if (stale.length + whole.programme.length + whole.slips.size + others.length === 0) return null
   const t = await getTranslations("documents")
   return (
     <Callout tone="amber" title={t("reprint.event")}>
@@ -17,6 +18,9 @@ export async function StaleEvent({ eventId, stale, whole }: Props) {
           <li key={kind}>{t(`kind.${kind}`)}</li>
         ))}
         {whole.slips.size > 0 ? <li>{t("reprint.slips", { count: whole.slips.size })}</li> : null}
+        {others.map((title) => (
+          <li key={title}>{title}</li>
+        ))}
         {stale.map(({ meetingId, title, cards, sheets }) => (
           <li key={meetingId}>{t("reprint.meeting", { title, cards, sheets })}</li>
         ))}

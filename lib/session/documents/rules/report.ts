@@ -1,3 +1,4 @@
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { ReportPaper, ReportTable } from "../schema/report"
 
 /** A table from its columns, each a heading with its width. A column that is filled in on paper says so. */
@@ -33,3 +34,7 @@ export function reportSheets({ title, subtitle, blocks, headsSheets }: ReportPap
       : [],
   )
 }
+
+/** What a report says, as `madePapers` records it. `mark`: what stands across its pages. */
+export const fingerprintReport = ({ subtitle, blocks }: Pick<ReportPaper, "subtitle" | "blocks">, mark = ""): string =>
+  fingerprint(JSON.stringify([mark, subtitle, blocks]))

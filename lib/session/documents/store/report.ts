@@ -3,7 +3,6 @@ import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
-import { fingerprint } from "@/lib/kernel/fingerprint"
 import { listed } from "@/lib/kernel/listed"
 import { type Locale, languageOf } from "@/lib/kernel/locale"
 import { weekdaysInWords } from "@/lib/kernel/official/reworded"
@@ -15,7 +14,7 @@ import { aside, runAside } from "@/lib/platform/aside"
 import { wordsFor } from "@/lib/platform/messages"
 import { fitColumns } from "../rules/fit-columns"
 import { fitToPrint } from "../rules/fit-to-print"
-import { reportSheets } from "../rules/report"
+import { fingerprintReport, reportSheets } from "../rules/report"
 import type { DocumentHead } from "../schema"
 import type { PrintedReport, ReportFormat, ReportPaper } from "../schema/report"
 import { hasWordFile, reportDocx } from "../templates/word/report"
@@ -34,7 +33,7 @@ type Given = {
   readonly version?: number
   /** What the footer says instead of that version. */
   readonly source?: string
-  /** The name under which `madePapers` finds a paper that bears a signature, once it is printed without a draft mark. */
+  /** The name under which `madePapers` finds the paper, once it is printed without a draft mark. */
   readonly madeAs?: string
   /** Lists the paper among the prints of the event. */
   readonly print?: PrintToRecord
@@ -72,7 +71,7 @@ export async function handOutReport(
   const { gaps = [] } = report
   const title = weekdaysInWords(report.title)
   const mark = report.mark || (gaps.length > 0 ? t("draft") : "")
-  const says = madeAs ? fingerprint(JSON.stringify([mark, report.subtitle, report.blocks])) : ""
+  const says = madeAs ? fingerprintReport(report, mark) : ""
   if (sameAs && sameAs !== says) return refuse({ code: "nothing_to_print" })
   const made: Record<string, string> =
     madeAs && !mark && !sameAs ? { _made: madeAs, _at: now.toISOString(), _locale: locale, _mark: says } : {}

@@ -36,16 +36,17 @@ export function asksOf({ meetingId: meeting, version, cards, sheets, records }: 
 /**
  * Prints everything of an event that changed since it was printed: one zip with a PDF for each document, because they
  * need different paper. Each is recorded like a print of its own. Refuses `nothing_changed` when all prints are up to
- * date.
+ * date. `others`: the outdated papers of later modules.
  */
 export async function reprintStale(
   actor: UserActor,
   eventId: string,
   when: When,
+  others: readonly PrintedFile[] = [],
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
-  const files: PrintedFile[] = []
+  const files = [...others]
   const whole = await staleWhole(eventId)
   const asks = [
     ...whole.programme.map((kind) => documentInput.parse({ kind })),

@@ -58,6 +58,9 @@ export function rotaTables(shifts: readonly RotaShift[], words: Words): ReportTa
   })
 }
 
+/** The name under which `madePapers` finds the printed rota. */
+export const rotaPrintName = (eventId: string): string => `rota ${eventId}`
+
 /** Each day begins a page, so that it can hang by itself. */
 export const pagePerTable = (tables: readonly ReportTable[]): ReportBlock[] =>
   tables.flatMap((table, at): ReportBlock[] => [

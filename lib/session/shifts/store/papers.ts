@@ -9,11 +9,13 @@ import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/r
 import { mayReadTasks } from "@/lib/session/tasks/policy"
 import { loadPublishedToDo } from "@/lib/session/tasks/queries/own-sheet"
 import type { taskPaperInput } from "@/lib/session/tasks/schema"
+import { reprintStaleWithTasks } from "@/lib/session/tasks/store/card-papers"
 import { printTasks } from "@/lib/session/tasks/store/papers"
 import { loadTimedDuties } from "../queries/duties"
+import { isPrintedRotaOutdated } from "../queries/outdated-rota"
 import { holderIdsOf, loadRota } from "../queries/rota"
 import { hasHolder } from "../rules/conflicts"
-import { pagePerTable, rotaTables, sheetBlocks } from "../rules/papers"
+import { pagePerTable, rotaPrintName, rotaTables, sheetBlocks } from "../rules/papers"
 import type { shiftPaperInput } from "../schema"
 
 /** `printTasks`, with people's shifts and the meetings that they staff in their notebooks. */
@@ -42,7 +44,8 @@ export async function printShifts(
     const tables = rotaTables(shifts, words)
     const blocks = format === "xlsx" ? tables : pagePerTable(tables)
     const report = { ...head, blocks, landscape: true, headsSheets: true }
-    return handOutReport(actor, event, { report, format, people: holderIdsOf(shifts) }, when)
+    const madeAs = format === "xlsx" ? undefined : rotaPrintName(eventId)
+    return handOutReport(actor, event, { report, format, people: holderIdsOf(shifts), madeAs }, when)
   }
 
   const ids = holderIdsOf(shifts).filter((id) => of === "" || id === of)
@@ -64,4 +67,15 @@ export async function printShifts(
   ])
   const report = { ...head, subtitle: "", blocks: sheetBlocks(sheets, facts, words) }
   return handOutReport(actor, event, { report, people: [...people] }, when)
+}
+
+/** `reprintStaleWithTasks`, with the rota if that is outdated. */
+export async function reprintStaleWithRota(
+  actor: UserActor,
+  eventId: string,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const isOutdated = await isPrintedRotaOutdated(actor, eventId)
+  const rota = isOutdated ? await printShifts(actor, { eventId, paper: "rota", of: "", format: "pdf" }, when) : null
+  return reprintStaleWithTasks(actor, eventId, when, rota?.ok ? [rota.value] : [])
 }

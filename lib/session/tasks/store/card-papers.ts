@@ -7,5 +7,5 @@ export const printDocumentWithTasks: typeof printDocument = (actor, eventId, ask
   printDocument(actor, eventId, asked, { ...when, loadOrderedCards })
 
 /** `reprintStale`, with the steps of unfinished tasks on the lists of card changes. */
-export const reprintStaleWithTasks: typeof reprintStale = (actor, eventId, when) =>
-  reprintStale(actor, eventId, { ...when, loadOrderedCards })
+export const reprintStaleWithTasks: typeof reprintStale = (actor, eventId, when, others) =>
+  reprintStale(actor, eventId, { ...when, loadOrderedCards }, others)

@@ -1,9 +1,10 @@
 import { beforeAll, expect, test } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { db } from "@/lib/platform/db"
+import { isPrintedRotaOutdated } from "@/lib/session/shifts/queries/outdated-rota"
 import { shiftPaperInput } from "@/lib/session/shifts/schema"
 import { archivePart } from "@/lib/session/shifts/store/archive"
-import { printShifts, printTasksWithDuties } from "@/lib/session/shifts/store/papers"
+import { printShifts, printTasksWithDuties, reprintStaleWithRota } from "@/lib/session/shifts/store/papers"
 import { taskPaperInput } from "@/lib/session/tasks/schema"
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
 import { addPerson, at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
@@ -100,4 +101,23 @@ test("outsiders and door staff get nothing, and nothing is printed or archived w
   }
   expect(await archived(session)).toMatchObject([{ day: "2027-01-13", title: expect.stringContaining("排班表") }])
   expect(await archived(other)).toEqual([])
+})
+
+test("a printed rota is outdated by another person, place or time, until everything outdated is printed again", async () => {
+  const { eventId, organiser, outsider } = session
+  const where = { eventId, post: "引导" }
+  const changes = [
+    () => db().dutyShift.updateMany({ where, data: { place: "西门" } }),
+    () => db().dutyShift.updateMany({ where, data: { endsAt: at("2027-01-14", "09:30") } }),
+    () => db().shiftHolder.deleteMany({ where: { participationId: an } }),
+  ]
+  accepted(await print({ paper: "rota" }))
+  for (const change of changes) {
+    expect(await isPrintedRotaOutdated(organiser, eventId)).toBe(false)
+    await change()
+    expect(await isPrintedRotaOutdated(organiser, eventId)).toBe(true)
+    expect(await isPrintedRotaOutdated(outsider, eventId)).toBe(false)
+    expect(accepted(await reprintStaleWithRota(organiser, eventId, when)).bytes.includes("排班表.pdf")).toBe(true)
+  }
+  expect(codeOf(await reprintStaleWithRota(organiser, eventId, when))).toBe("nothing_changed")
 })

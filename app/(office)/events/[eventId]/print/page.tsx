@@ -15,6 +15,7 @@ import { dayLabel, momentLabel, timeLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { type PrintPageData, printPageData } from "@/lib/session/documents/queries/page-data"
 import { documentInput } from "@/lib/session/documents/schema"
+import { isPrintedRotaOutdated } from "@/lib/session/shifts/queries/outdated-rota"
 import { loadOrderedCards } from "@/lib/session/tasks/queries/ordered-cards"
 import { CateringRow } from "./catering-row"
 import { MeetingPapers } from "./meeting-papers"
@@ -39,6 +40,9 @@ export default async function PrintPage({ params, searchParams }: Props) {
   const pageData = await printPageData(actor, eventId, wanted, meeting, (await getLocale()) as Locale, loadOrderedCards)
   if (!pageData) notFound()
   const t = await getTranslations("documents")
+  const otherStale = (await isPrintedRotaOutdated(actor, eventId))
+    ? [(await getTranslations("shiftPapers"))("paper.rota")]
+    : []
   const { sheet } = pageData
   const { zone } = pageData.event
   const small = isSmallMeeting(pageData.event)
@@ -103,7 +107,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
             ) : null}
           </Callout>
         ))}
-        <StaleEvent eventId={eventId} stale={pageData.stale} whole={pageData.staleWhole} />
+        <StaleEvent eventId={eventId} stale={pageData.stale} whole={pageData.staleWhole} others={otherStale} />
         {isProgrammeFirst ? wholeEvent : null}
         {sheet ? (
           <>

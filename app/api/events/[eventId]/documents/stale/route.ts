@@ -1,9 +1,9 @@
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
-import { reprintStaleWithTasks } from "@/lib/session/tasks/store/card-papers"
+import { reprintStaleWithRota } from "@/lib/session/shifts/store/papers"
 import { answerWith } from "../answer"
 
-const reprint = runAside("lib/session/tasks/store/card-papers", { reprintStaleWithTasks })
+const reprint = runAside("lib/session/shifts/store/papers", { reprintStaleWithRota })
 
 /** Everything that changed since it was printed, as one zip. */
 export const GET = route(
