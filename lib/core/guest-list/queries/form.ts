@@ -5,6 +5,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
 import { isExpected } from "../rules/columns"
 import type { Demand, Question, ReplyForm } from "../schema"
@@ -34,6 +35,26 @@ export async function loadInvitees(tx: Tx, eventId: string, toAll: boolean): Pro
   const invited = new Set(ids)
   const contacts = await loadPartyContacts(tx, eventId)
   return ids.filter((id) => !invited.has(contacts.get(id) ?? ""))
+}
+
+/** By the id of each host, the names of those whom they answer for, and how many more guests they may name. Callers check permissions. */
+export async function loadInvitedParties(
+  tx: Tx,
+  eventId: string,
+  mostGuests: number,
+): Promise<Map<string, { names: string[]; open: number }>> {
+  const contacts = await loadPartyContacts(tx, eventId)
+  const people = (await loadAttendees(tx, eventId)).filter(({ reply }) => reply !== "REPLACED")
+  const parties = groupedBy(people, ({ id, guestOfId }) => guestOfId ?? contacts.get(id))
+  return new Map(
+    people.map(({ id }) => {
+      const members = parties.get(id) ?? []
+      const expected = members.filter(({ reply }) => isExpected(reply))
+      const names = expected.filter(({ isUnnamed }) => !isUnnamed).map(({ name }) => name)
+      const free = Math.max(0, mostGuests - members.filter(({ guestOfId }) => guestOfId).length)
+      return [id, { names, open: expected.length - names.length + free }]
+    }),
+  )
 }
 
 /** The reply form as its organiser edits it. Null unless the actor may edit the people of this ordinary event. */

@@ -5,15 +5,17 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { loadEventVenue } from "@/lib/core/events/queries/venue"
 import { datesText } from "@/lib/core/events/rules/days"
 import { maySendNotices } from "@/lib/core/notices/policy"
+import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { inTransaction } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
-import { loadInvitees } from "../queries/form"
+import { loadInvitedParties, loadInvitees } from "../queries/form"
 import { loadQuestions, loadReplyForm } from "../queries/questions"
 import { takesAnswers } from "../rules/form"
 import { dayText } from "../rules/words"
@@ -81,7 +83,7 @@ export const invitePeople = (
     const { own } = await loadOwnBrandings(event, tx)
     const venue = await loadEventVenue(eventId, tx)
     const opening = body || event.settings.notices.invitationOpening
-    const words = perLanguage((locale: Locale) => {
+    const shared = perLanguage((locale: Locale) => {
       const t = wordsFor(locale, "guestList")
       const days = {
         from: dayText(event.startsOn, locale),
@@ -109,6 +111,22 @@ export const invitePeople = (
         short: { kind: "notice" as const, gist: lines.join(" ") },
       }
     })
+    const parties = await loadInvitedParties(tx, eventId, form.mostGuests)
+    const words = (locale: Locale, id: string): ToldWords => {
+      const t = wordsFor(locale, "guestList")
+      const { names = [], open = 0 } = parties.get(id) ?? {}
+      const ofParty = [
+        ...(names.length > 0 ? [t("invitation.alsoFor", { names: listed(names, locale) })] : []),
+        ...(open > 0 ? [t("invitation.mayName", { count: open })] : []),
+      ]
+      const common = shared(locale)
+      const mail = common.mail()
+      return {
+        ...common,
+        lines: [...common.lines, ...ofParty],
+        mail: () => ({ ...mail, lines: [...ofParty, ...mail.lines] }),
+      }
+    }
     const key = `invite:${eventId}:${dayOf(now, event.zone)}:${fingerprint(body)}`
     const { mails, toCall } = await tellPeople(tx, event, { key, to, words }, now)
     await tx.personalLink.updateMany({ where: { participationId: { in: to } }, data: { invitedAt: now } })

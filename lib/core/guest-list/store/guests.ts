@@ -48,7 +48,9 @@ export async function writeParties(writing: Writing, parties: readonly PartyChan
   const added: { id: string; personId: string; name: string; guestOfId: string; isUnnamed: boolean }[] = []
   const ids: string[][] = []
   for (const { host, before, wanted } of parties) {
-    const own = wanted.map(({ id }) => id ?? newId())
+    // Guests are listed by id, and the ids of one millisecond have no order of their own.
+    const fresh = wanted.map(() => newId()).sort()
+    const own = wanted.map(({ id }, at) => id ?? fresh[at] ?? newId())
     ids.push(own)
     for (const [at, guest] of wanted.entries()) {
       const isUnnamed = guest.name === ""

@@ -5,6 +5,7 @@ import { GET as replyForm } from "@/app/p/[link]/reply/route"
 import { GET as home } from "@/app/p/[link]/route"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
+import { invitePeople } from "@/lib/core/guest-list/store/form"
 import { recordReturn } from "@/lib/core/leave/store/periods"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -137,4 +138,26 @@ test("a guest's substitute takes their place in the party, and the host is told"
   expect([form.includes("Nina Vale"), form.includes("Martin Adler")]).toEqual([true, false])
   accepted(await send("Ruth Adler", {}))
   expect(await withReply("REPLACED")).toEqual(["Martin Adler"])
+})
+
+test("unnamed places stay in the order of their numbers", async () => {
+  const { setCell, eventId } = await gala()
+  accepted(await setCell("Ruth Adler", "guests", Array(9).fill("+1").join("; ")))
+  const numbers = (await loadAttendees(db(), eventId)).flatMap(({ name }) => /\d/.exec(name) ?? [])
+  expect(numbers.join("")).toBe("23456789")
+})
+
+test("an invitation names the party, and the places that its host may fill", async () => {
+  vi.stubEnv("SMTP_URL", "smtp://mail.invalid")
+  onTestFinished(() => vi.unstubAllEnvs())
+  const { actor, eventId, addPeople, openForm } = await conference()
+  const rows = "Al Orr,al@example.org,Orr,\nBo Orr,,Orr,\nCy Fox,cy@example.org,,Di Fox; +1"
+  accepted(await addPeople(`Name,Email,Party,Guests\n${rows}`))
+  await openForm({ mostGuests: 0 })
+  accepted(await invitePeople(actor, { eventId, body: "", toAll: false }, NOW))
+  const mails = (await db().outboxMessage.findMany()).map(({ payload: { to, text } }) => [to, text])
+  const texts = Object.fromEntries(mails)
+  expect(texts["al@example.org"]).toContain("This invitation is also for Bo Orr.")
+  expect(texts["al@example.org"]).not.toContain("You may name")
+  expect(texts["cy@example.org"]).toMatch(/also for Di Fox\..*You may name 1 guest in your reply\./s)
 })
