@@ -145,7 +145,7 @@ test("the option of a cancelled session is no choice, and its people are asked t
   accepted(await editPlan(restoreMeeting)(actor, { eventId, meetingId: maps, revision }))
   expect(await atDesk()).toEqual(["Maps (cancelled)"])
   await publish()
-  expect(await atDesk()).toEqual(["Maps"])
+  expect(await atDesk()).toEqual(["Maps · Hall"])
   expect((await table())["Ann Young"].Workshop).toBe("Maps")
   expect(await onPhone()).not.toContain("Maps is cancelled. Please choose again")
 })
