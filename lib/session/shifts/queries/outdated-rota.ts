@@ -4,7 +4,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { madePapers } from "@/lib/session/documents/queries/made"
 import { fingerprintReport } from "@/lib/session/documents/rules/report"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
-import { pagePerTable, rotaPrintName, rotaTables } from "../rules/papers"
+import { rotaPrintName, rotaTables, wallBlocks } from "../rules/papers"
 import { loadRota } from "./rota"
 
 /** Whether the rota would now be printed otherwise than the last time. False without shifts, and for those who may not read it. */
@@ -22,5 +22,5 @@ export async function isPrintedRotaOutdated(actor: Actor, eventId: string): Prom
     shifts.filter(({ cancelled }) => !cancelled),
     words,
   )
-  return tables.length > 0 && fingerprintReport({ subtitle: event.title, blocks: pagePerTable(tables) }) !== sameAs
+  return tables.length > 0 && fingerprintReport({ subtitle: event.title, blocks: wallBlocks(tables) }) !== sameAs
 }

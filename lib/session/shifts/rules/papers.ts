@@ -61,12 +61,18 @@ export function rotaTables(shifts: readonly RotaShift[], words: Words): ReportTa
 /** The name under which `madePapers` finds the printed rota. */
 export const rotaPrintName = (eventId: string): string => `rota ${eventId}`
 
-/** Each day begins a page, so that it can hang by itself. */
-export const pagePerTable = (tables: readonly ReportTable[]): ReportBlock[] =>
-  tables.flatMap((table, at): ReportBlock[] => [
-    { kind: at === 0 ? "heading" : "page", text: table.title },
+const ROWS_ON_PAGE = 13
+/** The height of a day's heading and column heads, in rows. */
+const ROWS_OF_HEAD = 3
+
+/** Each day begins a page, so that it can hang by itself, unless all days fit on one. */
+export function wallBlocks(tables: readonly ReportTable[]): ReportBlock[] {
+  const fitsOnePage = tables.reduce((sum, { rows }) => sum + ROWS_OF_HEAD + rows.length, 0) <= ROWS_ON_PAGE
+  return tables.flatMap((table, at): ReportBlock[] => [
+    { kind: at === 0 || fitsOnePage ? "heading" : "page", text: table.title },
     { ...table, title: "" },
   ])
+}
 
 function shiftTable({ id, shifts }: PersonalSheet, words: Words): ReportTable {
   const { t, locale, nameOf } = words

@@ -15,7 +15,7 @@ import { loadTimedDuties } from "../queries/duties"
 import { isPrintedRotaOutdated } from "../queries/outdated-rota"
 import { holderIdsOf, loadRota } from "../queries/rota"
 import { hasHolder } from "../rules/conflicts"
-import { pagePerTable, rotaPrintName, rotaTables, sheetBlocks } from "../rules/papers"
+import { rotaPrintName, rotaTables, sheetBlocks, wallBlocks } from "../rules/papers"
 import type { shiftPaperInput } from "../schema"
 
 /** `printTasks`, with people's shifts and the meetings that they staff in their notebooks. */
@@ -42,7 +42,7 @@ export async function printShifts(
   if (paper === "rota") {
     if (shifts.length === 0) return refuse({ code: "nothing_to_print" })
     const tables = rotaTables(shifts, words)
-    const blocks = format === "xlsx" ? tables : pagePerTable(tables)
+    const blocks = format === "xlsx" ? tables : wallBlocks(tables)
     const report = { ...head, blocks, landscape: true, headsSheets: true }
     const madeAs = format === "xlsx" ? undefined : rotaPrintName(eventId)
     return handOutReport(actor, event, { report, format, people: holderIdsOf(shifts), madeAs }, when)

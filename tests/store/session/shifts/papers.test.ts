@@ -53,7 +53,7 @@ beforeAll(async () => {
 
 test("the rota shows each day's shifts with names and open places, and no phone number or cancelled shift", async () => {
   const page = (await pagesOf({ paper: "rota" })).join("|")
-  expect(page).toMatch(/1月13日.*签到大厅0?7:30–10:00安宁、白露□缺2人.*\|1月14日.*引导东门0?8:00–0?9:00安宁/)
+  expect(page).toMatch(/1月13日.*签到大厅0?7:30–10:00安宁、白露□缺2人[^|]*1月14日.*引导东门0?8:00–0?9:00安宁/)
   expect(page).not.toMatch(/递话筒|13900000000|6621000/)
   expect(accepted(await print({ paper: "rota", format: "xlsx" })).fileName).toBe("排班表.xlsx")
 })
@@ -120,4 +120,13 @@ test("a printed rota is outdated by another person, place or time, until everyth
     expect(accepted(await reprintStaleWithRota(organiser, eventId, when)).bytes.includes("排班表.pdf")).toBe(true)
   }
   expect(codeOf(await reprintStaleWithRota(organiser, eventId, when))).toBe("nothing_changed")
+})
+
+test("each day of a rota that is too long for one page begins a page", async () => {
+  const hours = { eventId: session.eventId, startsAt: at("2027-01-14", "10:00"), endsAt: at("2027-01-14", "11:00") }
+  for (let number = 1; number <= 6; number++) await storeShift({ ...hours, post: `验票${number}` })
+  expect(await pagesOf({ paper: "rota" })).toEqual([
+    expect.not.stringContaining("引导"),
+    expect.stringContaining("引导"),
+  ])
 })
