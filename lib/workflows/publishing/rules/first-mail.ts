@@ -94,11 +94,12 @@ function scheduleLines(
   const rankOf = ({ meetingId, open }: ItineraryEntry): number =>
     plan.meetings.find(({ id }) => id === meetingId)?.kind === "BREAK" ? 2 : open ? 1 : 0
   const shown = hasLinks && coming.length > MAX_SESSIONS ? chooseEssentials(coming, MAX_SESSIONS, rankOf) : coming
-  const sessions = shown.map(({ startsAt, title, room, seat, open, remote, joinUrl }) =>
+  const namesVenues = new Set(shown.map(({ venue }) => venue).filter(Boolean)).size > 1
+  const sessions = shown.map(({ startsAt, title, venue, room, seat, open, remote, joinUrl }) =>
     [
       dayAndTime(new Date(startsAt), zone, locale),
       open ? t("published.optional", { title }) : title,
-      remote ? changes("online") : room,
+      remote ? changes("online") : namesVenues ? placeOf({ venue, room }) : room,
       seat && seatWords(seat, changes),
       joinLine({ joinUrl }, changes),
     ]
@@ -109,7 +110,7 @@ function scheduleLines(
     shown.flatMap(({ venue, room, address }) => {
       if (address) return t("published.venueAddress", { venue, address })
       const isOnlyRoom = shown.every((other) => other.room === room)
-      return venue ? t("published.place", { place: isOnlyRoom ? placeOf({ venue, room }) : venue }) : []
+      return venue && !namesVenues ? t("published.place", { place: isOnlyRoom ? placeOf({ venue, room }) : venue }) : []
     }),
   )
   const count = coming.length - shown.length

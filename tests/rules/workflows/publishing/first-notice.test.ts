@@ -23,3 +23,28 @@ test("somebody with two messages is not their own namesake", () => {
   const recipient = { participationId: "a", name: "周文斌", groupName: "东岭乡", unit: "" }
   expect(recipientNames([recipient, { ...recipient }])(recipient)).toBe("周文斌")
 })
+
+test("with several venues, each session of a notice names its own", () => {
+  const entries = [
+    {
+      title: "开幕会",
+      startsAt: "2027-01-12T01:00:00Z",
+      endsAt: "2027-01-12T02:00:00Z",
+      venue: "县会议中心",
+      room: "大礼堂",
+    },
+    {
+      title: "闭幕会",
+      startsAt: "2027-01-13T01:00:00Z",
+      endsAt: "2027-01-13T02:00:00Z",
+      venue: "县文化中心",
+      room: "影剧院",
+    },
+  ]
+  const plan = planOf([], smallHall)
+  const meetings = entries.map(({ title }) => ({ ...plan.meetings[0], id: title, title }))
+  const wording = { locale: "zh-CN", t: wordsFor("zh-CN", "notices"), changes: wordsFor("zh-CN", "changes") }
+  expect(ownPartLines({ ...plan, meetings }, new Date("2027-01-01"), "congress", false)("a", entries, wording)).toEqual(
+    [expect.stringMatching(/开幕会 · 县会议中心.?大礼堂$/), expect.stringMatching(/闭幕会 · 县文化中心.?影剧院$/)],
+  )
+})
