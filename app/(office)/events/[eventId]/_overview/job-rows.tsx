@@ -192,13 +192,14 @@ async function NoticesRow({
   const untoldLink = untold ? <JobLink href="/today/untold">{byHand("title")}</JobLink> : null
   const total = replies?.reduce((sum, { count }) => sum + count, 0) ?? receipts.total
   const open = replies ? (replies.find(({ reply }) => reply === "NONE")?.count ?? 0) : receipts.open
+  const coming = replies?.find(({ reply }) => reply === "COMING")?.count ?? 0
   if (version && !version.since?.changes)
     return (
       <JobRow
         job="notices"
         state={untold ? "attention" : "done"}
         detail={untold}
-        summary={t("published", { answered: total - open, count: total })}
+        summary={t("published", { answered: total - open, count: total, coming })}
       >
         {untoldLink}
         <JobLink href={`${base}/change`}>{t("change")}</JobLink>
