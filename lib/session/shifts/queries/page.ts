@@ -2,6 +2,7 @@ import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { participantsOf } from "@/lib/core/people/queries/participants"
@@ -70,7 +71,7 @@ export async function rotaFor(
     startsOn: event.startsOn,
     now: toMinutes(now),
     mayPlan,
-    mayOpenDesk: mayOpenDesk(actor, access),
+    mayOpenDesk: hasGuestList(access.event) && mayOpenDesk(actor, access.membership),
     isSent: rota.isSent,
     allowsSignUp: rota.allowsSignUp,
     facts,

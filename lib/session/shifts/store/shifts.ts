@@ -3,6 +3,7 @@ import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import type { Writing } from "@/lib/core/contracts/change"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
@@ -85,7 +86,8 @@ export const saveShift = (actor: Actor, input: SaveRotaShiftInput, now: Date): P
     if (!form.ok) return form
     const isOpenAlready = shifts.some(({ id, opensDesk }) => id === input.shiftId && opensDesk)
     const access = input.opensDesk && !isOpenAlready ? await eventFor(actor, event.id, tx) : null
-    if (access && !mayOpenDesk(actor, access)) return refuse({ code: "not_allowed" })
+    if (access && !(hasGuestList(event) && mayOpenDesk(actor, access.membership)))
+      return refuse({ code: "not_allowed" })
     const parts = splitHours(form.value, input.shiftId ? null : input.splitMinutes)
     const fits = checkLength(parts)
     if (!fits.ok) return fits

@@ -1,4 +1,4 @@
-import type { Tx } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import { leaveIdOf } from "../rules/record"
 import { type ChangeRecord, recordFormat } from "../schema/record"
@@ -12,9 +12,9 @@ export function hasPassedWork({ by, kept, atOnce }: ChangeRecord["answers"][numb
 
 /** The late changes that have passed on the work of somebody on leave, by the id of the leave. Callers check permissions. */
 export async function loadHandedOver(
-  tx: Tx,
   eventId: string,
   leaveIds: readonly string[],
+  tx: Tx = db(),
 ): Promise<Map<string, StoredChange>> {
   if (leaveIds.length === 0) return new Map()
   const rows = await tx.$queryRaw<{ id: string; record: unknown }[]>`

@@ -12,7 +12,7 @@ import { undoAnswers } from "./answers"
 /** Gives back the work that was passed on for this leave. What is finished, or has changed hands again, stays as it is. */
 async function resumeWork(reporting: Reporting, eventId: string, leaveId: string): Promise<Outcome<null>> {
   const { tx } = reporting
-  const change = (await loadHandedOver(tx, eventId, [leaveId])).get(leaveId)
+  const change = (await loadHandedOver(eventId, [leaveId], tx)).get(leaveId)
   const writing = change && (await writingIn(reporting, eventId))
   if (!change || !writing) return accept(null)
   const { id, record } = change

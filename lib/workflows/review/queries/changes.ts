@@ -97,7 +97,8 @@ export async function listChanges(
   const personIds = changes.flatMap(({ parts }) => parts.flatMap(({ kind, id }) => (kind === "person" ? id : [])))
   const newcomerIds = new Set(await loadNewcomerIds(db(), event, published.snapshot, personIds))
   const isRenaming = ({ kind, id }: Part): boolean => {
-    const [was, is] = [pair.people.was.get(id), pair.people.is.get(id)]
+    const was = pair.people.was.get(id)
+    const is = pair.people.is.get(id)
     return kind === "person" && was !== undefined && is !== undefined && was.name !== is.name
   }
   const late = wordsFor(locale, "lateChange")

@@ -19,6 +19,7 @@ const EXEMPT: Readonly<Record<string, string>> = {
   "lib/workflows/event-file/store/import.ts": "it fills a new event, for which nobody holds anything",
   "lib/core/leave/queries/waiting.ts waiting": "it only makes the button, which settleWaitingAction presses",
   "lib/workflows/lessons/store/waiting.ts waiting": "it only makes the button, which settleWaitingAction presses",
+  "lib/workflows/small-meetings/store/series-waiting.ts": "it only makes the button, which settleWaitingAction presses",
   "app/(office)/events/[eventId]/coverage/page.tsx": "it only reads which gaps can be filled",
   "lib/core/notices/store/tell-persons.ts tellPersons": "it adds its readers to the office's list, which has no plan",
   "lib/veterans/store/wishes.ts": "its tasks are the office's",

@@ -4,7 +4,6 @@ import { absenteesFor } from "@/lib/core/leave/queries/periods"
 import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import type { Actor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { loadHandedOver } from "@/lib/workflows/late-change/queries/handed-over"
@@ -15,7 +14,6 @@ export async function loadReturnable(actor: Actor, event: EventHead): Promise<Re
   const notices = wordsFor(locale, "notices")
   const absentees = await absenteesFor(actor, event.id, clock.now())
   const handedOver = await loadHandedOver(
-    db(),
     event.id,
     absentees.map(({ id }) => id),
   )

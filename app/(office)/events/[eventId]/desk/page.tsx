@@ -47,7 +47,7 @@ export default async function DeskPage({ params, searchParams }: Props) {
         lead={t("lead", { day: dayText(day, locale), came, awaited })}
         actions={
           <>
-            {mayPlanTasks(actor, membership) && mayOpenDesk(actor, { event, membership }) ? (
+            {mayPlanTasks(actor, membership) && mayOpenDesk(actor, membership) ? (
               <LinkButton href={`/events/${eventId}/shifts`}>{t("toHelpers")}</LinkButton>
             ) : null}
             {came > 0 && mayEditArea(actor, membership, "people") ? (

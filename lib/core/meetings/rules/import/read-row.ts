@@ -2,6 +2,7 @@ import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
+import { enumerated } from "@/lib/kernel/listed"
 import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { LONGEST_AGENDA_ITEM, LONGEST_DESCRIPTION, LONGEST_TRACK, MOST_AGENDA_ITEMS } from "../../schema"
@@ -179,7 +180,7 @@ export function readScheduleRow(
   const scopeText = text("scope")
   const chairText = text("chair")
   const agenda = text("agenda") === "" ? [] : agendaIn(textOf(record.cells.agenda))
-  const speaker = text("speaker") || reportersIn(agenda, (name) => listedNames(context.roster).has(name)).join("、")
+  const speaker = text("speaker") || enumerated(reportersIn(agenda, (name) => listedNames(context.roster).has(name)))
   const people = { scope: scopeText, chair: chairText, speaker, moderator: text("moderator") }
   const choose = asks && ((namesakes: ScopeRoster["participants"]) => asks.person(place, title, namesakes))
   const scopes = readPeople(people, context.roster, choose)
