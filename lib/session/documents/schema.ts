@@ -21,6 +21,8 @@ export const DOCUMENT_KINDS = [
   "table-cards",
 ] as const
 export type DocumentKind = (typeof DOCUMENT_KINDS)[number]
+/** What the print log holds. An event file with any other kind is refused. */
+export const RECORDED_KINDS = [...DOCUMENT_KINDS, "catering"] as const
 
 /** Documents that exist only for a hall of numbered tables. */
 export const DINNER_KINDS: readonly DocumentKind[] = ["floor-plan", "poster", "table-cards"]

@@ -1,12 +1,12 @@
 import { account, choice, code, count, frozen, id, inEvent, instant, once, prose } from "@/lib/kernel/tables/columns"
 import { recordTable } from "@/lib/kernel/tables/table"
-import { DOCUMENT_KINDS } from "./schema"
+import { RECORDED_KINDS } from "./schema"
 import { printedFormat } from "./schema/printed"
 
 export const documentTables = {
   PrintRecord: recordTable({
     ...inEvent,
-    kind: choice(DOCUMENT_KINDS),
+    kind: choice(RECORDED_KINDS),
     meetingId: { ...once("Meeting"), schema: id.schema.nullable() },
     versionNumber: count,
     releaseNumber: count,

@@ -3,11 +3,12 @@ import { markShownOnPaper } from "@/lib/core/notices/store/heard"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
+import type { RECORDED_KINDS } from "../schema"
 import { type PrintedContents, printedFormat } from "../schema/printed"
 
 export type PrintToRecord = {
   eventId: string
-  kind: string
+  kind: (typeof RECORDED_KINDS)[number]
   meetingId: string | null
   versionNumber: number | null
   releaseNumber: number | null

@@ -9,6 +9,7 @@ import { printDocument } from "@/lib/session/documents/store/print"
 import { conference, NOW } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { expectFileAgrees } from "@/tests/support/file-agrees"
 import { textOf } from "@/tests/support/pdf-text"
 
 freshDatabase({ forEachTest: true })
@@ -72,4 +73,10 @@ test("an import keeps the spelling that the office has chosen for sorting", asyn
   accepted(await setSortAs(actor, { eventId, participationId, spelling: "Álvarez, José" }))
   accepted(await addPeople(LIST.replace("Lady", "Dame")))
   expect((await event()).settings.sortAs).toEqual({ [participationId]: "Álvarez, José" })
+})
+
+test("the file of an event whose caterer's list was printed can be read", async () => {
+  const { eventId, catering } = await gala()
+  await catering()
+  await expectFileAgrees(eventId)
 })
