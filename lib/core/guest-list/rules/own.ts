@@ -30,7 +30,7 @@ function offeredAnswers(given: Answers, questions: OwnForm["questions"], before?
 }
 
 /** The whole party after a reply, which removes nobody. A name that is sent again is the same guest, and a no adds none. */
-export function wantedGuests(reply: OwnReply, form: OwnForm): WantedGuest[] {
+function wantedGuests(reply: OwnReply, form: OwnForm): WantedGuest[] {
   const leftOut = new Set(form.guests.filter(({ id }) => reply.guests.every((guest) => guest.id !== id)))
   const occasion = occasionOfGuests(form)
   const yes = occasion?.options.find(({ label }) => label === YES)

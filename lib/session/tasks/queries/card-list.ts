@@ -17,7 +17,6 @@ import {
   netCardMoves,
   type TaskCardMove,
 } from "../rules/card-moves"
-import type { TaskRecord } from "../schema"
 import { loadCardTaskSteps } from "./card-moves"
 
 /**
@@ -110,7 +109,7 @@ const splitIntoParts = (moves: readonly TaskCardMove[]): TaskCardMove[][] =>
 /** Which card goes where, by the id of each of these tasks that is unfinished and asks to move cards. Callers check permissions. */
 export async function loadCardLists(
   eventId: string,
-  tasks: readonly Pick<TaskRecord, "id" | "area" | "kind" | "status">[],
+  tasks: readonly Readonly<Record<"id" | "area" | "kind" | "status", string>>[],
   tx: Tx = db(),
 ): Promise<Map<string, CardList>> {
   const wanted = tasks.filter(({ area, kind, status }) => area === "cards" && kind === "OTHER" && status !== "DONE")
