@@ -11,7 +11,7 @@ import type { useChosen } from "./use-chosen"
 export const TIGHT = { paddingLeft: 8, paddingRight: 8 }
 
 /** A question can be a long heading. */
-const WRAPPED = { ...TIGHT, whiteSpace: "normal", minWidth: 110, maxWidth: 190 } as const
+const WRAPPED = { ...TIGHT, whiteSpace: "normal", minWidth: 100, maxWidth: 190 } as const
 
 /** The URL of the list in another order; "" = list order. */
 export type SortHref = (column: string, desc: boolean) => string
