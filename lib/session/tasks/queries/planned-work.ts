@@ -75,6 +75,7 @@ export const plannedWork: Waiting = async (input) => {
       ],
     },
     select: { id: true, eventId: true },
+    orderBy: { eventId: "asc" },
   })
   if (candidates.length === 0) return []
   const { moot, deferred } = await loadIdleTasks([...new Set(candidates.map(({ eventId }) => eventId))], now)
