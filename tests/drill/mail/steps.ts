@@ -28,6 +28,7 @@ import { saveReminder } from "@/lib/workflows/mailings/store/reminders"
 import { sendDueReminders } from "@/lib/workflows/mailings/store/send-reminders"
 import { sendTestMail } from "@/lib/workflows/mailings/store/test-mail"
 import { mailRegistrant } from "@/lib/workflows/registration/store/mail"
+import { pdfFile } from "../../store/day/materials/papers"
 import { publishUnchecked } from "../../support/large-event"
 
 /** A published event that has not begun, and one of its attendees. */
@@ -105,7 +106,7 @@ export const EVENT_STEPS: Readonly<Record<string, Step>> = {
   async attachment({ admin, event, reader, now }) {
     const { meetingId } = await db().invitation.findFirstOrThrow({ where: { participationId: reader.id } })
     const place = { eventId: event.id, meetingId }
-    const file = new File(["%PDF-1.4\n%%EOF\n"], "Agenda · 议程.pdf")
+    const file = pdfFile(["1"], "Agenda · 议程.pdf")
     must("attachment", await addAttachment(admin, addAttachmentInput.parse({ ...place, agendaItem: "", file })))
     must("message", await tellAttachments(admin, place, now))
   },
