@@ -90,7 +90,8 @@ export const EVENT_STEPS: Readonly<Record<string, Step>> = {
   },
   async task({ admin, event, now }) {
     const owner = await db().participation.findFirstOrThrow({ where: { eventId: event.id, category: "STAFF" } })
-    const dueAt = addMinutes(now, 24 * 60).toISOString()
+    // A task that is due this soon is announced even in the quiet hours.
+    const dueAt = addMinutes(now, 90).toISOString()
     const task = { title: "Signs · 指示牌", standard: "", meetingId: null, helperIds: [], priority: 2, dueAt }
     must("task", await createTask(admin, createTaskInput.parse({ ...task, eventId: event.id, ownerId: owner.id })))
     await announceNewTasks(addMinutes(now, 10))
