@@ -37,7 +37,8 @@ function TabRow({ label, tabs, max = tabs.length }: Row): ReactNode {
   }, [current])
   return (
     <nav aria-label={label} className="page-tabs no-print mb-4 flex gap-1 border-line border-b">
-      <div ref={bar} className="flex min-w-0 gap-1 overflow-x-auto">
+      {/* Without `relative`, hidden labels of tabs that are scrolled away would widen the page. */}
+      <div ref={bar} className="relative flex min-w-0 gap-1 overflow-x-auto">
         {shown.map(tabLink)}
       </div>
       {rest.length > 0 ? (
