@@ -58,7 +58,8 @@ export function SubmitButtons({
     },
   })
   const publish = useAction(publishDraftAction, {
-    done: ({ number, affected, mails }) => t("published", { number, affected, mails: Math.min(mails, reached) }),
+    // The version counts attendees only. The button has also counted the staff who hear of it.
+    done: ({ number, affected }) => t("published", { number, affected: Math.max(affected, people), mails: reached }),
     onDone: () => (next ? router.replace(next) : close()),
   })
   const afterwards = (outcome: Outcome<unknown> | null): void => {
