@@ -45,14 +45,15 @@ export default async function MailboxPage({ searchParams }: Props) {
               key: id,
               className: id === opened?.id ? "bg-paper-2" : undefined,
               cells: [
+                name || to,
                 <Link
-                  key="to"
+                  key="subject"
+                  className="text-blue"
                   href={`?${new URLSearchParams({ search, page: String(paging.page), mail: id })}#mail`}
                   aria-current={id === opened?.id}
                 >
-                  {name || to}
+                  {subject}
                 </Link>,
-                subject,
                 dayAndTime(sentAt, officeZone(), locale),
               ],
             }))}
