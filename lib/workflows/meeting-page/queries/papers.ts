@@ -47,6 +47,8 @@ type PapersInput = MeetingPage & {
 
 const addressOf = (eventId: string, noun: string, query: Record<string, string>): string =>
   `/api/events/${eventId}/documents/${noun}?${new URLSearchParams(query)}`
+const countSeated = (meetingId: string): Promise<number> =>
+  db().seatAssignment.count({ where: { plan: { meetingId } } })
 const withWord = (pdf: string) => ({ pdf, word: `${pdf}&format=docx` })
 
 /** The letters about this meeting, or else those about its whole event. */
@@ -92,7 +94,7 @@ async function unitPapers(input: PapersInput): Promise<MeetingPaper[]> {
   const { event, meeting, locale, isByUnit } = input
   if (!isByUnit) return []
   const lists = [unitPaperEntry(input, "list"), unitPaperEntry(input, "sign-in")]
-  const seated = await db().seatAssignment.count({ where: { plan: { meetingId: meeting.id } } })
+  const seated = await countSeated(meeting.id)
   if (seated === 0) return lists
   const query = { meeting: meeting.id, version: "draft" }
   const chart = addressOf(event.id, "seat-chart", { ...query, size: seated <= MOST_ON_A4 ? "a4" : "a3" })
@@ -105,16 +107,21 @@ async function unitPapers(input: PapersInput): Promise<MeetingPaper[]> {
 }
 
 /** A small meeting is printed as it stands, and one of a session as it was published, if it was. */
-async function hallPapers({ event, meeting, locale }: PapersInput): Promise<MeetingPaper[]> {
+async function hallPapers({ event, meeting, locale, isByUnit }: PapersInput): Promise<MeetingPaper[]> {
   const page = `/events/${event.id}/print?meeting=${meeting.id}`
-  if (isSmallMeeting(event))
-    return [{ label: wordsFor(locale, "smallMeetings")("page.print"), pdf: `/meetings/${meeting.id}/papers`, page }]
+  if (isSmallMeeting(event)) {
+    const pdf = `/meetings/${meeting.id}/papers`
+    if ((await countSeated(meeting.id)) > 0)
+      return [{ label: wordsFor(locale, "smallMeetings")("page.print"), pdf, page }]
+    // A meeting of units lists its own sign-in sheet.
+    return isByUnit ? [] : [{ label: wordsFor(locale, "documents")("kind.sign-in"), pdf, page }]
+  }
   if (!beginsTogether(meeting.kind)) return []
   const plan = (await latestPublished(db(), event.id))?.snapshot
   const isPublished = plan?.meetings.some(({ id }) => id === meeting.id) ?? false
   const isSeated = isPublished
     ? plan?.seating.some(({ meetingId, seats }) => meetingId === meeting.id && seats.length > 0)
-    : (await db().seatAssignment.count({ where: { plan: { meetingId: meeting.id } } })) > 0
+    : (await countSeated(meeting.id)) > 0
   const query = { meeting: meeting.id, version: isPublished ? "latest" : "draft" }
   return (["seat-chart", "name-cards", "sign-in"] as const).map((kind) => ({
     label: wordsFor(locale, "documents")(`kind.${kind}`),

@@ -2,7 +2,9 @@ import { expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { meetingListFor } from "@/lib/workflows/meeting-page/queries/list"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
+import { meetingPapers } from "@/lib/workflows/meeting-page/queries/papers"
 import { freshDatabase } from "@/tests/support/database"
+import { smallOffice } from "@/tests/support/small-office"
 import { makeUser } from "@/tests/support/users"
 import { NOW, published } from "../publishing/flow"
 import { smallSession } from "../publishing/session"
@@ -46,4 +48,16 @@ it("shows door staff only the meeting itself, and a stranger nothing", async () 
   expect(await linesOf(stranger, opening)).toBeUndefined()
   expect(await meetingListFor(stranger, eventId, NOW)).toBeNull()
   expect((await meetingListFor(door, eventId, NOW)).meetings.map(({ id }) => id)).toContain(opening)
+})
+
+it("offers a chart and cards only while somebody is seated", async () => {
+  const { admin, personIds, hold } = await smallOffice("县人大常委会办公室", ["丁一", "高峰"])
+  const { meetingId } = await hold({ personIds, asListed: true })
+  const printout = async () => {
+    const page = await meetingPageFor(admin, meetingId, "en", NOW)
+    return (await meetingPapers(admin, page, "en", NOW)).before.find(({ pdf }) => pdf?.endsWith("/papers")).label
+  }
+  expect(await printout()).toBe("Print chart, cards and sign-in sheet")
+  await db().seatAssignment.deleteMany({ where: { plan: { meetingId } } })
+  expect(await printout()).toBe("Sign-in sheet")
 })
