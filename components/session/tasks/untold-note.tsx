@@ -2,13 +2,17 @@
 
 import { useTranslations } from "next-intl"
 import { createContext, type ReactNode, useContext } from "react"
-import type { TaskRecord } from "@/lib/session/tasks/schema"
+import { ActionButton } from "@/components/ui/action-form"
+import type { Outcome } from "@/lib/kernel/outcome"
+import type { TaskDto, TaskInput } from "@/lib/session/tasks/schema"
 
 /** `buttons`: for passing a waiting message on, by "owner task", or by owner if it does not name its tasks. `pendingIds`: tasks whose message is not written yet. `unmailedIds`: tasks whose email is waiting. */
 type Untold = {
   buttons: Readonly<Record<string, ReactNode>>
   pendingIds: readonly string[]
   unmailedIds: readonly string[]
+  /** Missing for users who may not plan tasks. */
+  sendNow?: (input: TaskInput) => Promise<Outcome<null>>
 }
 
 const UntoldContext = createContext<Untold>({ buttons: {}, pendingIds: [], unmailedIds: [] })
@@ -18,11 +22,29 @@ export function UntoldProvider({ children, ...untold }: Untold & { children: Rea
 }
 
 /** Warns that the owner of a task has not been told, until it is accepted or finished. */
-export function UntoldNote({ task }: { task: Pick<TaskRecord, "id" | "ownerId" | "status"> }): ReactNode {
+export function UntoldNote({
+  task,
+}: {
+  task: Pick<TaskDto, "id" | "eventId" | "title" | "ownerId" | "status">
+}): ReactNode {
   const t = useTranslations("tasks")
-  const { buttons, pendingIds, unmailedIds } = useContext(UntoldContext)
+  const { buttons, pendingIds, unmailedIds, sendNow } = useContext(UntoldContext)
   if (unmailedIds.includes(task.id))
-    return <div className="no-print w-full text-ink-2 text-sm">{t("untold.mailWaiting")}</div>
+    return (
+      <div className="no-print flex w-full flex-wrap items-center gap-2 text-ink-2 text-sm">
+        {t("untold.mailWaiting")}
+        {sendNow ? (
+          <ActionButton
+            label={t("untold.sendNow")}
+            about={task.title}
+            size="sm"
+            action={sendNow}
+            input={{ eventId: task.eventId, taskId: task.id }}
+            done={t("untold.sent")}
+          />
+        ) : null}
+      </div>
+    )
   const ownButtons = task.ownerId && (buttons[`${task.ownerId} ${task.id}`] ?? buttons[task.ownerId])
   const isPending = pendingIds.includes(task.id)
   if (task.status !== "OPEN" || !(ownButtons || isPending)) return null

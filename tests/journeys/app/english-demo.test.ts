@@ -108,6 +108,25 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
   await lookAt(page, "en-seating")
 })
 
+test("a new task can be sent at once, read in the mailbox and confirmed on its owner's phone", async () => {
+  const page = await signedIn("organiser", "/today", IN_LONDON)
+  await page.getByRole("link", { name: "Assign tasks" }).click()
+  await page.getByLabel("Add a task in one line").fill("Martin Hale book the piano by Friday 5 pm")
+  await page.getByLabel("Add a task in one line").press("Enter")
+  await pressButton(page, "Send now · Book the piano")
+  await seeText(page, "The email is on its way.")
+
+  await page.goto("/today")
+  await page.getByRole("link", { name: "Read the emails" }).click()
+  await page.getByRole("link", { name: /Book the piano/ }).click()
+  const mail = page.frameLocator("iframe")
+  await mail.getByText("Book the piano").filter({ visible: true }).first().waitFor()
+  const phone = await openPage({ ...IN_LONDON, viewport: PHONE })
+  await phone.goto(new URL(await mail.locator("a[href*='/p/']").getAttribute("href")).pathname)
+  await pressButton(phone, "Got it")
+  await seeText(phone, "Confirmed")
+})
+
 test("the help pages show the screens of the demo", async () => {
   const page = await signedIn("organiser", "/meetings", IN_LONDON)
   await page.getByRole("link", { name: "Board of trustees" }).first().click()

@@ -154,7 +154,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
               <ReceiptsPanel base={base} receipts={found.receipts} replies={found.replies} slowest={found.slowest} />
             ) : null}
             {found.due.length > 0 || found.mayPlanTasks ? (
-              <UntoldOwners eventId={event.id}>
+              <UntoldOwners eventId={event.id} maySend={found.mayPlanTasks}>
                 <DuePanel base={base} zone={event.zone} tasks={found.due} now={now}>
                   {found.mayPlanTasks && found.stage !== "archived" ? <TaskLine event={event} /> : null}
                 </DuePanel>

@@ -13,6 +13,7 @@ import { db, transaction } from "@/lib/platform/db"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
+import { sendTaskNow } from "@/lib/session/tasks/store/send-now"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { reportChange } from "@/lib/workflows/late-change/store/report"
@@ -67,6 +68,15 @@ async function assignTasks(organiser: UserActor, { id: eventId, startsOn, zone }
   }
 }
 
+/** Without this the owners' mails would wait for the job, or at night for the morning. */
+async function tellOwners(organiser: UserActor, eventId: string): Promise<void> {
+  for (const { id: taskId } of await db().task.findMany({
+    where: { eventId, ownerId: { not: null } },
+    orderBy: { dueAt: "asc" },
+  }))
+    must("task mail", await sendTaskNow(organiser, { eventId, taskId }, clock.now()))
+}
+
 /** A late change: somebody sends a colleague instead. */
 async function sendSubstitute(organiser: UserActor, event: EventHead): Promise<void> {
   const who = await findAttendee(event.id, "Arthur Adeyemi")
@@ -108,6 +118,7 @@ async function planAssembly(organiser: UserActor): Promise<void> {
   await prepareMails(organiser, eventId)
   const { draftRevision } = await readEvent(organiser, eventId)
   must("publishing", await publishDraft(organiser, { eventId, draftRevision, number: 1, answerBy: null }, clock.now()))
+  await tellOwners(organiser, eventId)
   await deliverMails()
   await sendSubstitute(organiser, await readEvent(organiser, eventId))
   await deliverMails()

@@ -5,6 +5,7 @@ import { loadUnmailedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
 import { jobs } from "@/lib/session/tasks/store/jobs"
 import { assignOwner, updateTask } from "@/lib/session/tasks/store/plan"
 import { announceNewTasks, remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { sendTaskNow } from "@/lib/session/tasks/store/send-now"
 import { acceptOwnTasks } from "@/lib/session/tasks/store/work"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -39,6 +40,28 @@ test("the mail about a new task waits for three minutes from the task", async ()
   await announceNewTasks(after(3))
   expect(await takeMail(owner.id)).toContain("新交办 · 订车")
   expect(await loadUnmailedTaskIds(eventId)).toEqual([])
+})
+
+test("sending now mails one owner's new tasks once, even in the quiet hours", async () => {
+  vi.stubEnv("SMTP_URL", "smtp://mail.invalid")
+  const night = after(13 * 60)
+  const { eventId, actor, owner, addTask, addStaff } = await plenaryWithStaff()
+  const other = await addStaff("郭勇")
+  const taskId = await addTask("订车")
+  await addTask("订餐")
+  const othersId = await addTask("订房", { ownerId: other.id })
+  await remindOfTasks(night)
+  expect(await takeMail(owner.id)).toBe("")
+
+  accepted(await sendTaskNow(actor, { eventId, taskId }, night))
+  expect(await db().outboxMessage.count({ where: { dedupeKey: { endsWith: owner.id } } })).toBe(1)
+  const mail = await takeMail(owner.id)
+  for (const title of ["订车", "订餐"]) expect(mail).toContain(`新交办 · ${title}`)
+  expect(await loadUnmailedTaskIds(eventId)).toEqual([othersId])
+
+  accepted(await sendTaskNow(actor, { eventId, taskId }, night))
+  expect(await takeMail(owner.id)).toBe("")
+  expect(await db().auditEntry.count({ where: { eventId, action: "task.send" } })).toBe(2)
 })
 
 test("a helper hears of a task that its owner has already accepted, of a move, and of becoming its owner", async () => {

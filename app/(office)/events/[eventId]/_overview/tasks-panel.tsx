@@ -29,7 +29,7 @@ export async function TasksPanel({
   return (
     <Panel title={heading ?? t(title)}>
       {mayPlanTasks ? <TaskLine event={event} /> : null}
-      <UntoldOwners eventId={event.id}>
+      <UntoldOwners eventId={event.id} maySend={mayPlanTasks}>
         <WorkList zone={event.zone} now={clock.now()} actions={ACTIONS} tasks={due} />
       </UntoldOwners>
     </Panel>

@@ -36,6 +36,7 @@ import {
   saveAreaLeads,
   updateTask,
 } from "@/lib/session/tasks/store/plan"
+import { sendTaskNow } from "@/lib/session/tasks/store/send-now"
 import { applyTemplate, importTemplate, removeTemplate } from "@/lib/session/tasks/store/templates"
 import { acceptOwnTasks, acceptTask, finishTask, ownTaskPage, reopenTask } from "@/lib/session/tasks/store/work"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -70,6 +71,7 @@ export const applyKeyTasksAction = formAction(
 )
 
 export const editTasksAction = timedAction("task.edit", editTasksInput, editPlan(editTasks), refresh)
+export const sendTaskNowAction = timedAction("task.send", taskInput, sendTaskNow, refresh)
 export const handOverAction = timedAction("task.hand_over", handOverInput, editPlan(handOverTasks), refresh)
 export const areaLeadsAction = timedAction("task.leads", areaLeadsInput, editPlan(saveAreaLeads), refresh)
 export const applyTemplateAction = timedAction(

@@ -94,7 +94,7 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
       />
       <Provisional years={provisionalYearsOf(open, leadGround)} className="mb-2 text-sm" />
       <OpenProblems eventId={eventId} of="tasks" />
-      <UntoldOwners eventId={eventId}>
+      <UntoldOwners eventId={eventId} maySend={editable}>
         <TaskNotes notes={notes}>
           <TaskDesk
             links={links}

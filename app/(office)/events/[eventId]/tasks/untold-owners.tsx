@@ -5,13 +5,16 @@ import { clock } from "@/lib/platform/clock"
 import { loadUnaddressedTaskIds, loadUnmailedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
 import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
 import { LineButtons } from "../../../today/untold/line-buttons"
+import { sendTaskNowAction } from "./actions"
 
 /** Makes the task lists inside it mark owners who have not been told. Callers check access to the event. */
 export async function UntoldOwners({
   eventId,
+  maySend,
   children,
 }: {
   eventId: string
+  maySend: boolean
   children: ReactNode
 }): Promise<ReactElement> {
   const actor = await requireActor()
@@ -30,7 +33,7 @@ export async function UntoldOwners({
     }),
   )
   return (
-    <UntoldProvider buttons={buttons} pendingIds={pendingIds} unmailedIds={unmailedIds}>
+    <UntoldProvider {...{ buttons, pendingIds, unmailedIds }} sendNow={maySend ? sendTaskNowAction : undefined}>
       {children}
     </UntoldProvider>
   )
