@@ -9,7 +9,6 @@ import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from 
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { PHONE, refuseNextQuestion, useBrowser } from "@/tests/support/browser"
 import { product } from "@/tests/support/product"
-import { clickUnderMore } from "../../steps/more"
 
 /** Ten minutes before the sample's last plenary. */
 const NOW = "2027-01-15T00:50:00Z"
@@ -117,9 +116,9 @@ async function nextRound(office: Page, title: string): Promise<void> {
 
 /** Every way out of a half-typed sheet asks first. */
 async function keepsTypedFigures(page: Page): Promise<void> {
-  await clickUnderMore(page, "表决")
+  await page.getByRole("link", { name: "表决", exact: true }).click()
   await seeText(page, "本场会议尚无表决记录")
-  await clickUnderMore(page, "选举")
+  await page.getByRole("link", { name: "选举", exact: true }).click()
   await pressButton(page, "录入计票单 · 1号票箱")
   await sendDialog(page, { ...sheetOf(ROSTRUM, [5, 5, 5, 5]), returned: 22 }, "开箱清点收回 20 张")
   await lookAt(page, "count-sheet")
