@@ -4,11 +4,12 @@ import type { Absence, Change } from "@/lib/core/contracts/change"
 import { passingRoles, type Role, staffAmong } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { toMinutes } from "@/lib/kernel/interval"
 import { accept } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { areaLeadsOf, taskRecords } from "../queries/tasks"
-import { changedTask, isCalledOff, peopleOfTask, worksOn } from "../rules/task"
+import { changedTask, hasLapsed, isCalledOff, peopleOfTask, worksOn } from "../rules/task"
 import { taskRecord } from "../schema"
 import { type Post, postOfKey, postsHeld, postsPassed } from "./posts"
 import { writeTasks } from "./write"
@@ -24,14 +25,15 @@ const beforePassing = z.object({
   acceptedAt: z.string().nullable(),
 })
 
-/** The person's part in unfinished tasks that belong to a meeting they miss, or fall due while they are away. */
-export async function taskRolesOf(absence: Absence, { event, before }: Change, tx: Tx): Promise<Role[]> {
+/** The person's part in unfinished tasks that belong to a meeting they miss, or fall due while they are away. What prepared a past meeting is left out. */
+export async function taskRolesOf(absence: Absence, { event, before, now }: Change, tx: Tx): Promise<Role[]> {
   const { person, covers, others } = absence
   const leads = await areaLeadsOf(event.id, tx)
   const own = (await taskRecords(event.id, tx)).filter((task) => peopleOfTask(task).includes(person.id))
+  const endedIds = before.meetings.filter(({ to }) => to !== null && to <= toMinutes(now)).map(({ id }) => id)
   return own.flatMap((task) => {
     const meeting = before.meetings.find(({ id }) => id === task.meetingId)
-    if (task.status === "DONE" || isCalledOff(task, meeting)) return []
+    if (task.status === "DONE" || isCalledOff(task, meeting) || hasLapsed(task, endedIds)) return []
     const when = meeting && covers(meeting) ? meeting : task.dueAt ? new Date(task.dueAt) : null
     const name = (post: Post | "helper") =>
       say((t) => {
