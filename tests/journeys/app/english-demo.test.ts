@@ -17,7 +17,7 @@ const MESSAGE_KEY = new RegExp(
   "g",
 )
 const OF_CONGRESS = /.{0,25}\b(?:deputies|presidium|ethnicity|rostrum|secretariat|strokes|pinyin)\b.{0,25}/gi
-const NO_PAGE = /^\/api\/|\.ics|\/(?:export|file|template|copy|look|picture|phone-list)\b/
+const NO_PAGE = /^\/api\/|\.ics|\/(?:export|file|template|copy|look|papers|picture|phone-list)\b/
 
 /** A page's texts, also folded ones and those of attributes, without the logo and the names of languages. */
 function readPage() {
