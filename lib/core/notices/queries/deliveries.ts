@@ -76,7 +76,10 @@ export async function roundSummary(tx: Tx, round: string, name = "") {
 }
 export type RoundSummary = Awaited<ReturnType<typeof roundSummary>>
 
-/** The latest rounds of an event, and of the one asked for its messages, failures first. Null unless the actor sends notices. */
+/**
+ * The latest rounds of an event, and of the one asked for its messages, failures first. A notice comes before the messages that
+ * follow from it, such as those to the staff. Null unless the actor sends notices.
+ */
 export async function deliveriesFor(
   actor: Actor,
   eventId: string,
@@ -98,7 +101,8 @@ export async function deliveriesFor(
     SELECT round, mode() WITHIN GROUP (ORDER BY payload->>'subject' DESC) AS title, min("createdAt") AS at, bool_or(paused) AS paused, max("urgentBy") AS "urgentBy", count(*) FILTER (WHERE "failedAt" IS NULL OR fallback = '{}')::int AS count,
       min("nextTryAt") FILTER (WHERE "sentAt" IS NULL AND "failedAt" IS NULL) AS "nextAt"
     FROM "OutboxMessage" WHERE payload->>'eventId' = ${eventId} AND round <> '' GROUP BY round
-    ORDER BY bool_or("sentAt" IS NULL AND "failedAt" IS NULL AND paused) DESC, at DESC, round DESC LIMIT ${ROUNDS}`
+    ORDER BY bool_or("sentAt" IS NULL AND "failedAt" IS NULL AND paused) DESC, at DESC,
+      starts_with(round, ${noticeRound("")}) DESC, round DESC LIMIT ${ROUNDS}`
   const shown = rounds.find(({ round }) => round === input.round) ?? rounds[0]
   const own = Prisma.sql`FROM "OutboxMessage" WHERE round = ${shown?.round ?? "-"} AND payload->>'eventId' = ${eventId}`
   const found = Prisma.sql`${own} AND position(${input.search} IN payload->>'name') > 0`

@@ -50,7 +50,7 @@ async function meetingOfNine(eventId: string, vendors: Vendors) {
   return { meetingId: id, nine }
 }
 
-test("a change on the eve reaches its nine by three channels and nobody else, though a provider fails", async () => {
+test("a change on the eve reaches its nine by three channels and otherwise only the staff, though a provider fails", async () => {
   const [eventId, vendors, smtp] = await Promise.all([sample.eventId(), startVendors(), startMailServer()])
   onTestFinished(() => smtp.stop().finally(vendors.stop))
   const { meetingId, nine } = await meetingOfNine(eventId, vendors)
@@ -97,7 +97,13 @@ test("a change on the eve reaches its nine by three channels and nobody else, th
   await sendDialog(page, { perPersonDay: 10 })
   await page.goto(deliveries)
   await page.getByText("已处理 9 / 9").waitFor({ timeout: 90_000 })
-  const told = [...vendors.received, ...smtp.received.map(({ text }) => ({ text, vendor: "mail" }))]
+  const received = [...vendors.received, ...smtp.received.map(({ text }) => ({ text, vendor: "mail" }))]
+  const told = received.filter(({ text }) => !text.includes("请工作人员留意"))
+  const otherStaff = await rows(
+    `select id from "Participation" where "eventId" = $1 and category = 'STAFF' order by id offset 9`,
+    [eventId],
+  )
+  expect(received.length - told.length).toBe(otherStaff.length)
   expect(told.map(({ text, vendor }) => `${text.replace("【云溪人大】", "").split("：")[0]} ${vendor}`).sort()).toEqual(
     nine.map(({ person }, at) => `${person.name} ${["wecom", "mail", "gateway"][Math.floor(at / 3)]}`).sort(),
   )

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest"
 import { chooseChannels } from "@/lib/core/channels/store"
+import { deliveriesFor } from "@/lib/core/notices/queries/deliveries"
 import { noticeSettingsInput, steerRoundInput } from "@/lib/core/notices/schema"
 import { purgeOutbox } from "@/lib/core/notices/store/outbox"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
@@ -179,6 +180,9 @@ it("an urgent change replaces an older one that waits for the morning", async ()
     expect.stringMatching(/请工作人员留意.*改为[^：]*16:00/s),
   ])
   expect(await arrivedAt(at("2027-01-13", "08:10"))).toBe(3)
+  const { shown, rounds } = await deliveriesFor(session.organiser, session.eventId, { round: "", search: "" })
+  expect(rounds.map(({ title }) => title).join()).toContain("请工作人员留意")
+  expect(shown.title, "the deliveries open on the attendees' message").toContain("时间变更")
 })
 
 it("forgets what a messenger said of a number when its person is erased, and the rest after 30 days", async () => {
