@@ -97,13 +97,15 @@ test("a change on the eve reaches its nine by three channels and otherwise only 
   await sendDialog(page, { perPersonDay: 10 })
   await page.goto(deliveries)
   await page.getByText("已处理 9 / 9").waitFor({ timeout: 90_000 })
-  const received = [...vendors.received, ...smtp.received.map(({ text }) => ({ text, vendor: "mail" }))]
-  const told = received.filter(({ text }) => !text.includes("请工作人员留意"))
   const otherStaff = await rows(
     `select id from "Participation" where "eventId" = $1 and category = 'STAFF' order by id offset 9`,
     [eventId],
   )
-  expect(received.length - told.length).toBe(otherStaff.length)
+  const isToStaff = ({ text }) => text.includes("请工作人员留意")
+  // Only the attendees' messages were sent urgently. The others wait, so that they can be withdrawn.
+  await expect.poll(() => vendors.received.filter(isToStaff).length).toBe(otherStaff.length)
+  const received = [...vendors.received, ...smtp.received.map(({ text }) => ({ text, vendor: "mail" }))]
+  const told = received.filter((message) => !isToStaff(message))
   expect(told.map(({ text, vendor }) => `${text.replace("【云溪人大】", "").split("：")[0]} ${vendor}`).sort()).toEqual(
     nine.map(({ person }, at) => `${person.name} ${["wecom", "mail", "gateway"][Math.floor(at / 3)]}`).sort(),
   )
