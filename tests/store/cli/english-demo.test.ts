@@ -196,3 +196,12 @@ test("its week has a weekly, a hybrid and an online meeting, whose people are to
     ["Staff meeting", 7, "sent"],
   ])
 })
+
+test("each invitee of a meeting has one mail, with the calendar entry in it", async () => {
+  const mails = await db().outboxMessage.findMany({
+    where: { payload: { path: ["subject"], string_contains: "Board of trustees" } },
+  })
+  expect(mails.map(({ kind, payload }) => [kind, payload.calendar?.title])).toEqual(
+    Array(5).fill(["notice", "Board of trustees"]),
+  )
+})
