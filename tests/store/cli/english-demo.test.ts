@@ -3,6 +3,7 @@ import { LONE_ORGANISER } from "@/lib/cli/demo/accounts"
 import { loadAssembly } from "@/lib/cli/demo/assembly/load"
 import { loadOfficeWeek } from "@/lib/cli/demo/assembly/week"
 import { demoUser } from "@/lib/cli/demo-data"
+import { auditWords } from "@/lib/core/audit/queries/words"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { guestListFor } from "@/lib/core/guest-list/queries/table"
 import { listUnmatchedSessions } from "@/lib/core/meetings/queries/unmatched"
@@ -204,4 +205,11 @@ test("each invitee of a meeting has one mail, with the calendar entry in it", as
   expect(mails.map(({ kind, payload }) => [kind, payload.calendar?.title])).toEqual(
     Array(5).fill(["notice", "Board of trustees"]),
   )
+})
+
+test("the audit log names the kind of a meeting in English", async () => {
+  const { text } = auditWords("en")
+  const entries = await db().auditEntry.findMany({ where: { action: "meeting.create" } })
+  expect(entries.length).toBeGreaterThan(5)
+  expect(entries.flatMap(({ after }) => chineseIn(text("kind", after.kind)))).toEqual([])
 })

@@ -4,7 +4,6 @@ import { clauses, enumerated } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, WaitsFor } from "../schema"
-import { usualWord } from "../schema/kinds"
 
 /** "2027-01-14 16:00–17:30". The end includes its day when it is a different one. "" without a time. */
 export function timeWords(from: number | null, to: number | null, zone: Zone): string {
@@ -47,7 +46,7 @@ export type MeetingSummary = {
   pinned: boolean
 }
 
-/** A meeting as plain text by field, for the audit log and import previews. */
+/** A meeting as plain text by field, for the audit log. */
 export function summaryOf(
   meeting: Omit<MeetingPlan, "scopes" | "agenda">,
   zone: Zone,
@@ -57,7 +56,7 @@ export function summaryOf(
   return {
     code,
     title,
-    kind: usualWord(kind),
+    kind,
     time: timeWords(meeting.from, meeting.to, zone),
     room: names.room,
     joinUrl: meeting.joinUrl ? maskedLink(meeting.joinUrl) : "",
