@@ -17,7 +17,7 @@ const MESSAGE_KEY = new RegExp(
   "g",
 )
 const OF_CONGRESS = /.{0,25}\b(?:deputies|presidium|ethnicity|rostrum|secretariat|strokes|pinyin)\b.{0,25}/gi
-const NO_PAGE = /^\/api\/|\.ics|\/(?:export|file|template|copy|look|papers|picture|phone-list)\b/
+const NO_PAGE = /^\/api\/|\.ics|[?&]format=|\/(?:export|file|template|copy|look|papers|picture|phone-list)\b/
 
 /** A page's texts, also folded ones and those of attributes, without the logo and the names of languages. */
 function readPage() {
@@ -118,11 +118,15 @@ test("a new task can be sent at once, read in the mailbox and confirmed on its o
 
   await page.goto("/today")
   await page.getByRole("link", { name: "Read the emails" }).click()
-  await page.getByRole("link", { name: /Book the piano/ }).click()
+  await page
+    .getByRole("row", { name: /Martin Hale/ })
+    .getByRole("link", { name: /Your tasks/ })
+    .click()
   const mail = page.frameLocator("iframe")
   await mail.getByText("Book the piano").filter({ visible: true }).first().waitFor()
   const phone = await openPage({ ...IN_LONDON, viewport: PHONE })
   await phone.goto(new URL(await mail.locator("a[href*='/p/']").getAttribute("href")).pathname)
+  await phone.getByRole("link", { name: /^Open/ }).click()
   await pressButton(phone, "Got it")
   await seeText(phone, "Confirmed")
 })
@@ -168,10 +172,10 @@ test("in the United States, times have AM and PM on every page, until the organi
     .first()
     .getAttribute("href")
   const underMore = ["meetings", "materials", "readiness", "history"].map((path) => `${event}/${path}`)
-  // The manual, and mails that were written before, keep their words.
+  // The manual keeps its words. So do mails and the titles of notices that were written before.
   const isWritten = (kind) => /^\/help|mailbox|\/n\//.test(kind)
   const { count, faults } = await crawl(page, ["/today", demo.link, ...underMore], ({ shown }, kind) =>
-    isWritten(kind) ? [] : twentyFourHourTimes(shown),
+    isWritten(kind) ? [] : twentyFourHourTimes(shown.replace(/Notice of meeting \(.+?\)/g, "")),
   )
   expect(faults).toEqual([])
   expect(count).toBeGreaterThan(50)
