@@ -8,6 +8,8 @@ export const STAFF = ["陈晓东", "褚月娥", "卫长青"]
 export const PEOPLE = [...DEPUTIES, ...STAFF]
 /** A deputy who joins during the week. Nobody reads his messages. */
 export const NEWCOMER = "沈新民"
+/** He owns the key tasks and moves the place cards. Nobody reads his messages. */
+export const CARETAKER = "蒋守门"
 export const WITH_MAIL = ["孙志强", "吴丽华", "冯雪梅", "卫长青"]
 /** Most changes hit these three. */
 export const UNLUCKY = DEPUTIES.slice(0, 3)

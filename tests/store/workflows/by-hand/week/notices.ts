@@ -9,12 +9,12 @@ import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { personText } from "@/lib/workflows/by-hand/rules/texts"
-import { tickInput } from "@/lib/workflows/by-hand/schema"
+import { type HandLine, type Matter, tickInput } from "@/lib/workflows/by-hand/schema"
 import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
 import { tickLines } from "@/lib/workflows/by-hand/store/tick"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { accepted } from "../../publishing/flow"
-import { type Message, PEOPLE } from "./cast"
+import { CARETAKER, type Message, PEOPLE } from "./cast"
 import type { Office } from "./office"
 
 /** A text on the clerk's screen. `target`: what its buttons send, also after the screen has become stale. */
@@ -23,10 +23,21 @@ export type Waiting = Message & { readonly target: { readonly round: string; rea
 const namesOf = (lines: readonly { name: string }[]): string[] =>
   PEOPLE.filter((name) => lines.some((line) => line.name === name))
 
+/** The caretaker hears news for staff at once. Otherwise the staff's group would read sentences that only he needs. */
+async function loadMatters({ admin }: Office): Promise<readonly Matter[]> {
+  const { matters } = await untoldFor(admin, clock.now())
+  const isOwn = ({ name, kind }: HandLine): boolean => name === CARETAKER && kind === "staff"
+  const own = matters.flatMap(({ round, open }) =>
+    open.filter(isOwn).map(({ participationId }) => tickInput.parse({ round, participationId, how: "direct" })),
+  )
+  for (const input of own) accepted(await tickLines(admin, input, clock.now()))
+  return own.length > 0 ? (await untoldFor(admin, clock.now())).matters : matters
+}
+
 /** Reads 待通知 without copying anything. The order does not depend on ids, so that a replay picks the same texts. */
-export async function loadWaiting({ admin }: Office): Promise<Waiting[]> {
+export async function loadWaiting(office: Office): Promise<Waiting[]> {
   const waiting: Waiting[] = []
-  for (const matter of (await untoldFor(admin, clock.now())).matters) {
+  for (const matter of await loadMatters(office)) {
     const { round, open } = matter
     const group = await groupTextOf(matter)
     if (group) {

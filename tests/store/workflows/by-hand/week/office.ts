@@ -38,13 +38,11 @@ export type Office = Session & {
 }
 
 const { DAYS, STARTS } = cast
-/** He owns the key tasks and moves the place cards. Nobody reads his messages. */
-const CARETAKER = "蒋守门"
 
 async function addPeople({ eventId, ids, personIds }: Office): Promise<void> {
   for (const [position, name] of cast.DELEGATIONS.entries())
     ids[name] = (await db().group.create({ data: { eventId, name, shortName: name, position, kind: "DELEGATION" } })).id
-  for (const [n, name] of [...cast.PEOPLE, CARETAKER].entries()) {
+  for (const [n, name] of [...cast.PEOPLE, cast.CARETAKER].entries()) {
     const email = cast.WITH_MAIL.includes(name) ? `person${n}@example.cn` : ""
     const { id: personId } = await db().person.create({ data: { name, email, sex: "MALE" } })
     const groupId = cast.DEPUTIES.includes(name) ? ids[cast.DELEGATIONS[n % 2]] : null
@@ -80,7 +78,7 @@ async function addMeetings({ organiser, eventId, ids }: Office): Promise<void> {
     const data = { ...meetingOf(title, DAYS[2 * n], cast.HALL), kind: "PLENARY", scopes } as const
     const { id: meetingId } = await db().meeting.create({ data })
     for (const kind of ["NOTICE", "MATERIALS", "NAME_CARDS"])
-      await db().task.create({ data: { eventId, meetingId, kind, title: kind, ownerId: ids[CARETAKER] } })
+      await db().task.create({ data: { eventId, meetingId, kind, title: kind, ownerId: ids[cast.CARETAKER] } })
     accepted(await createAndArrangePlan(organiser, eventId, meetingId))
     ids[title] = meetingId
   }
