@@ -12,6 +12,8 @@ import type { PublishedReading } from "@/lib/session/itineraries/queries/arrange
 import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { holderIdsOf, loadShifts } from "@/lib/session/shifts/queries/rota"
+import { type FollowedMeetings, followMeeting, publishedMeetings } from "@/lib/session/shifts/rules/follow"
+import type { RotaShift } from "@/lib/session/shifts/schema"
 import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
 import {
   findMovedMeetings,
@@ -27,7 +29,15 @@ import type { PlanBeliefs } from "./plan-news"
 /** A move, the staff who have to hear of it, and its sentence. */
 export type StaffMove = MovedMeeting & StaffAudience & { readonly word: (locale: Locale) => string }
 
-async function loadWork({ tx, event, plan, now }: PublishedReading): Promise<StaffWork[]> {
+/** Whether a shift is still to come, or would be in one of the `earlier` plans. Its people then hear that it has gone. */
+function isShiftAhead(shift: RotaShift, earlier: readonly FollowedMeetings[], now: number): boolean {
+  return [shift, ...earlier.map((meetings) => followMeeting(shift, meetings, now))].some(({ to }) => to > now)
+}
+
+async function loadWork(
+  { tx, event, plan, now }: PublishedReading,
+  earlier: readonly PlanSnapshot[],
+): Promise<StaffWork[]> {
   const tasks = [...(await loadTaskStates(tx, event.id)).values()].filter(
     ({ ownerId, isOver, status }) => ownerId && (!isOver || status === "DONE"),
   )
@@ -38,7 +48,8 @@ async function loadWork({ tx, event, plan, now }: PublishedReading): Promise<Sta
   })
   const isInsider = (id: string | null): id is string => id !== null && outsiders.every((other) => other.id !== id)
   const rota = await loadShifts(event.id, tx)
-  const shifts = rota.shifts.filter(({ to }) => rota.isSent && to > toMinutes(now))
+  const followed = earlier.map((before) => publishedMeetings(new Map(), before))
+  const shifts = rota.shifts.filter((shift) => rota.isSent && isShiftAhead(shift, followed, toMinutes(now)))
   return [
     ...tasks.map(
       ({ ownerId, helperIds, meetingId, startsAt, dueAt, isOver, followsMeeting }): StaffWork => ({
@@ -62,14 +73,14 @@ async function loadWork({ tx, event, plan, now }: PublishedReading): Promise<Sta
   ]
 }
 
-async function loadWorkforce(reading: PublishedReading): Promise<Workforce> {
+async function loadWorkforce(reading: PublishedReading, earlier: readonly PlanSnapshot[]): Promise<Workforce> {
   const { tx, event } = reading
   const where = { eventId: event.id, category: "STAFF" as const, person: { isPlaceholder: false }, ...ON_LIST }
   const staff = isOfCongress(event) ? await tx.participation.findMany({ where, select: { id: true } }) : null
   const meetings = await tx.meeting.findMany({ where: { eventId: event.id }, select: { id: true, parentId: true } })
   return {
     staffIds: staff?.map(({ id }) => id) ?? null,
-    work: await loadWork(reading),
+    work: await loadWork(reading, earlier),
     parentIds: new Map(meetings.map(({ id, parentId }) => [id, parentId])),
     presence: await presenceOf(event.id, tx),
     zone: event.zone,
@@ -84,7 +95,7 @@ export async function loadStaffMoves(
   const { event, plan, now } = reading
   const moved = earlier.map((before) => findMovedMeetings(before, plan, now))
   if (moved.flat().length === 0) return earlier.map(() => [])
-  const workforce = await loadWorkforce(reading)
+  const workforce = await loadWorkforce(reading, earlier)
   const rooms = [plan, ...earlier].flatMap((version) => version.rooms)
   const wordMove = ({ was, is }: MovedMeeting, locale: Locale): string => {
     const { title, startsAt, endsAt, roomId } = is.cancelled || !is.startsAt ? was : is

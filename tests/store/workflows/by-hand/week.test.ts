@@ -13,7 +13,7 @@ import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
 
 freshDatabase()
 
-const SEEDS = (process.env.HUIWU_WEEK_SEEDS ?? "1,106,126,7002").split(",").map(Number)
+const SEEDS = (process.env.HUIWU_WEEK_SEEDS ?? "1,106,126,7002,958179").split(",").map(Number)
 /** How often a failing week is replayed to shorten it. */
 const REPLAYS = Number(process.env.HUIWU_WEEK_REPLAYS ?? 12)
 
@@ -115,5 +115,5 @@ it.each(SEEDS)("notices, past days and counts are right all week (seed %i)", asy
   }
   if (first) await shorten(result.taken, failsAlike, REPLAYS)
   const faults = [...new Set(result.faults.map(({ rule, detail }) => `${rule}: ${detail}`))]
-  expect(faults.length, [`HUIWU_WEEK_SEEDS=${seed}`, ...result.log, ...faults.slice(0, 6), ""].join("\n")).toBe(0)
+  expect(faults.length, [`HUIWU_WEEK_SEEDS=${seed}`, ...faults.slice(0, 6), ...result.log, ""].join("\n")).toBe(0)
 })
