@@ -100,8 +100,16 @@ export async function loadUntoldOwners(
 }
 
 /** One round, also when all of it is known. Null when it has nothing for this actor. */
-export const matterFor = async (actor: Actor, round: string, now: Date, tx: Tx = db()): Promise<Matter | null> =>
-  (await mattersIn(tx, await scopeOf(tx, actor), [round], now))[0] ?? null
+export async function matterFor(actor: Actor, round: string, now: Date, tx: Tx = db()): Promise<Matter | null> {
+  const scope = await scopeOf(tx, actor)
+  const [matter = null] = await mattersIn(tx, scope, [round], now)
+  const [line, ...others] = matter ? [...matter.open, ...matter.rest] : []
+  const rounds = new Set(matter?.open[0]?.messages.map((message) => message.round))
+  if (!line || others.length > 0 || rounds.size < 2) return matter
+  // The list offers a group's text for one person if their earlier rounds had other readers.
+  const withEarlier = await mattersIn(tx, scope, [...rounds], now)
+  return withEarlier.find(({ open }) => open.some(({ key }) => key === line.key)) ?? matter
+}
 
 /** What still waits about the subject of a round that is all told, or else that `matter` itself. */
 export async function loadWaitingBeside(actor: Actor, matter: Matter, now: Date, tx: Tx = db()): Promise<Matter> {
