@@ -125,6 +125,7 @@ export const handFactsOf = (
   differences: readonly Difference[] = [],
 ): { about: string[]; until: (number | undefined)[]; due?: Date } => ({
   about: differences.map(({ key }) => key),
-  until: differences.map(({ until }) => until),
+  // What has moved to an earlier time is news for as long as somebody may still come at the later one.
+  until: differences.map(({ until, was }) => until && Math.max(until, was?.until ?? until)),
   due: differences.length > 0 ? fromMinutes(Math.min(...differences.map(({ at }) => at))) : undefined,
 })
