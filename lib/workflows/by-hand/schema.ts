@@ -35,7 +35,7 @@ export type Matter = {
 export type SharedText = {
   readonly text: string
   readonly covers: readonly HandLine[]
-  readonly leftFor: (line: HandLine) => readonly Pick<NewsLine, "factId" | "text" | "besideGroup">[]
+  readonly leftFor: (line: HandLine) => readonly Pick<NewsLine, "factId" | "text" | "besideGroup" | "heardInGroup">[]
 }
 
 /** People of one unit or delegation, and who passes a message on to them. */

@@ -120,6 +120,9 @@ export function summarizeRides(differences: Difference[], present: readonly Arra
   return differences.map((ride) => {
     const { was } = ride
     if (!was || !isRide(ride) || busOf(was) === busOf(ride) || venueOf(was) !== venueOf(ride)) return ride
-    return was.at === departureOf(ride) ? { ...ride, comparison: summary } : { ...ride, besideGroup: summary }
+    if (was.at === departureOf(ride)) return { ...ride, comparison: summary }
+    const values = { ...was.sentence.values, time: { dayAndTime: departureOf(ride) } }
+    const heardInGroup = { ...was, at: departureOf(ride), until: ride.until, sentence: { ...was.sentence, values } }
+    return { ...ride, besideGroup: summary, heardInGroup }
   })
 }

@@ -22,6 +22,8 @@ export type Difference = Arrangement & {
   readonly forGroup?: Sentence
   /** What is left to say if a group is told of the same arrangement. */
   readonly besideGroup?: Sentence
+  /** What somebody believes who has read only that group's text. */
+  readonly heardInGroup?: Arrangement
 }
 
 /** What people heard last of the arrangements that have changed since, by person and key. Null: nothing. */

@@ -33,7 +33,8 @@ import {
 } from "../rules/settle"
 import { staffText } from "../rules/staff-text"
 import { groupInvitees, unitTexts } from "../rules/texts"
-import type { callInput, copyInput, HandLine, Matter, tickInput, untickInput } from "../schema"
+import type { callInput, copyInput, HandLine, Matter, SharedText, tickInput, untickInput } from "../schema"
+import { recordHeardInGroup } from "./heard-in-group"
 
 /** So many calls to one person are kept with a message. */
 const CALLS = 20
@@ -83,7 +84,7 @@ const markCopies = (tx: Tx, keys: readonly string[], from: Date | null, to: Date
       AND r."participationId" = m."participationId" AND r."readAt" IS NOT DISTINCT FROM ${from}::timestamptz`
 
 type Choice = z.output<typeof tickInput>
-type Chosen = { kind: TextKind; readers: readonly HandLine[]; shown: ToldPart[]; contact: string }
+type Chosen = { kind: TextKind; readers: readonly HandLine[]; shown: ToldPart[]; contact: string; group?: SharedText }
 
 /** The text for a person, a unit or the group. `shown`: what it tells, unless it has changed since the page showed `round`. */
 async function chosenIn(
@@ -111,7 +112,7 @@ async function chosenIn(
   }
   const text = await groupTextOf(matter, tx)
   const shown = text ? toldByText(matter.open.filter(isShown), text.leftFor) : []
-  return { kind: "group", readers: matter.open, shown, contact: "" }
+  return { kind: "group", readers: matter.open, shown, contact: "", group: text ?? undefined }
 }
 
 async function repeatForUnit(tx: Tx, actor: Actor, matter: Matter, unit: string, now: Date): Promise<Outcome<string>> {
@@ -183,9 +184,10 @@ export function copySharedText(
 export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: Date) =>
   withShownMatter<{ count: number }>(actor, input.round, now, async (tx, matter, round) => {
     const { how } = input
-    const { kind, readers, shown, contact } = await chosenIn(tx, matter, { ...input, round })
+    const { kind, readers, shown, contact, group } = await chosenIn(tx, matter, { ...input, round })
     const copied = how === "direct" ? [] : toldByCopy(readers, kind)
     const parts = copied.length > 0 ? copied : shown
+    if (group) await recordHeardInGroup(tx, readers, group, now)
     if (parts.length === 0) {
       // A stored message cannot be told in part, so its text for a group may settle nothing.
       const isPosted = kind === "group" && round === matter.round && (await groupTextOf(matter, tx)) !== null

@@ -128,7 +128,7 @@ const briefly = oncePer(({ key, values }: Sentence): Sentence => ({ key, values:
 
 const linesOf = ({ noun, differences, say }: NounNews, id: string, locale: Locale): NewsLine[] =>
   (differences.get(id) ?? []).map((difference) => {
-    const { key, news, meetingId, forGroup, besideGroup } = difference
+    const { key, news, meetingId, forGroup, besideGroup, heardInGroup } = difference
     const word = (sentence: Sentence): string => say({ sentence, news }, locale)
     const ofMeeting = factId({ part: PLAN_PART, key: meetingKeyOf(meetingId ?? "") })
     return {
@@ -137,6 +137,7 @@ const linesOf = ({ noun, differences, say }: NounNews, id: string, locale: Local
       forGroup: forGroup && word(forGroup),
       sequel: forGroup?.values.brief ? { factId: ofMeeting, text: word(briefly(forGroup)) } : undefined,
       besideGroup: besideGroup && word(besideGroup),
+      heardInGroup: heardInGroup && { part: noun, key, value: heardInGroup },
       // Who takes which bus to a meeting is no secret.
       isPrivate: meetingId === undefined || news === "lost",
       isUnlisted: news === "lost" || difference.isUnlisted,

@@ -1,3 +1,4 @@
+import type { HeardValue } from "@/lib/core/notices/schema/heard"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
 import type { Locale } from "@/lib/kernel/locale"
 
@@ -16,6 +17,8 @@ export type NewsLine = {
   readonly sequel?: { readonly factId: string; readonly text: string }
   /** What is left of `text` for somebody who also reads the group's text. */
   readonly besideGroup?: string
+  /** What they believe after that text alone. */
+  readonly heardInGroup?: HeardValue
   /** It is never said after a name in a group. */
   readonly isPrivate?: boolean
   /** The person's own lists do not show it: something is gone, or a task's meeting has moved. */

@@ -13,7 +13,7 @@ import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
 
 freshDatabase()
 
-const SEEDS = (process.env.HUIWU_WEEK_SEEDS ?? "1,106,126,7002,958179,982389,982392").split(",").map(Number)
+const SEEDS = (process.env.HUIWU_WEEK_SEEDS ?? "1,106,126,7002,958179,982389,982392,466234").split(",").map(Number)
 /** How often a failing week is replayed to shorten it. */
 const REPLAYS = Number(process.env.HUIWU_WEEK_REPLAYS ?? 12)
 
