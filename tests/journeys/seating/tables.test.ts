@@ -40,6 +40,7 @@ test("a congress's banquet has its table settings, and one button seats everybod
   await seeText(page, "全部人员已安排座位。")
   const seated = await storedSeats(meetingId)
   expect(seated.size).toBeGreaterThan(200)
+  await seeText(page, `已安排${seated.size}人`)
   await saved(page, () => pressButton(page, "撤销"))
   await expect.poll(async () => (await storedSeats(meetingId)).size).toBe(0)
   await saved(page, () => pressButton(page, "重做"))
