@@ -6,7 +6,7 @@ import { placeOf, urlOf } from "@/lib/platform/postgres/place"
 import { httpSession } from "../drill/http-session"
 import { runOf, said } from "../support/crash"
 import { freePort } from "../support/free-port"
-import { addressOf } from "../support/routes/page-addresses"
+import { addressOf, ELSEWHERE } from "../support/routes/page-addresses"
 import { pageRoutes } from "../support/routes/page-routes"
 import type { BenchLine } from "./line"
 import { residentAtRest, watchPeak } from "./server/processes"
@@ -17,7 +17,7 @@ const secondsSince = (began: number): number => (performance.now() - began) / 10
 /** Opens every page of the office and prints the session's papers. Returns what was done, in words. */
 async function useOffice(origin: string, password: string, databaseUrl: string): Promise<string> {
   const cookie = await httpSession(origin, "admin", password)
-  const pages = pageRoutes("app/(office)")
+  const pages = pageRoutes("app/(office)").filter((route) => !ELSEWHERE[route])
   const papers = ["schedule", "event-file", "lodging?list=desk", "tasks?paper=breakdown"].map(
     (paper) => `/api/events/[eventId]/documents/${paper}`,
   )

@@ -9,7 +9,7 @@ import { makeDatabase } from "@/tests/support/clone"
 import { runScript, said } from "@/tests/support/crash"
 import { product } from "@/tests/support/product"
 import { ALL_ROUNDS } from "@/tests/support/rounds"
-import { addressOf } from "@/tests/support/routes/page-addresses"
+import { addressOf, ELSEWHERE } from "@/tests/support/routes/page-addresses"
 import { pageRoutes } from "@/tests/support/routes/page-routes"
 import { expectWholeTitles, LAPTOP } from "../steps/calendar"
 import { doorOf } from "../steps/door"
@@ -41,16 +41,6 @@ useBrowser({
 const MISSING = new RegExp(
   `\\b(?:${Object.keys(messagesOf("zh-CN")).join("|")})\\.(?!(?:xlsx|csv|json|ics)\\b)[a-z][A-Za-z_]+`,
 )
-
-/** Pages that need what the demo does not hold, and the journey that looks at each. */
-const ELSEWHERE: Readonly<Record<string, string>> = {
-  "/door/[token]": "the last test of this file",
-  "/events/[eventId]/desk": "people/guest-list",
-  "/events/[eventId]/people/form": "people/guest-list",
-  "/p/[link]/live/[meetingId]": "run-sheet/run-sheet",
-  "/p/[link]/n/[recipientId]": "itineraries/delegate",
-  "/sign-in": "accounts/roles",
-}
 
 const EVENT = "/events/[eventId]"
 

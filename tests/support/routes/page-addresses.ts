@@ -47,6 +47,16 @@ const SHOWN: readonly (readonly [route: RegExp, sql: string])[] = [
   [/\[tripId]/, any("TripRecord", `"tripId"`)],
 ]
 
+/** Pages that need what the demo does not hold, and the journey that looks at each. */
+export const ELSEWHERE: Readonly<Record<string, string>> = {
+  "/door/[token]": "app/every-page",
+  "/events/[eventId]/desk": "people/guest-list",
+  "/events/[eventId]/people/form": "people/guest-list",
+  "/p/[link]/live/[meetingId]": "run-sheet/run-sheet",
+  "/p/[link]/n/[recipientId]": "itineraries/delegate",
+  "/sign-in": "accounts/roles",
+}
+
 /** Where a route has something to show in the demo's database. `given`: parameters that no table holds. Throws for a parameter without a value. */
 export async function addressOf(
   route: string,
