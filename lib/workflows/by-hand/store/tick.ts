@@ -190,7 +190,7 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
     if (group) await recordHeardInGroup(tx, readers, group, now)
     if (parts.length === 0) {
       // A stored message cannot be told in part, so its text for a group may settle nothing.
-      const isPosted = kind === "group" && round === matter.round && (await groupTextOf(matter, tx)) !== null
+      const isPosted = group !== undefined && round === matter.round
       if (!isPosted) return refuse({ code: "line_gone" })
       await writeAudit(tx, actor, matterRecord("hand.group", matter))
       return accept({ count: 0 })
