@@ -12,7 +12,7 @@ import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { awayOnlyIn, beforeLeavePart } from "../rules/leave"
-import { factKeyOf, isSeatChange, meetingKeyOf } from "../rules/plan-facts"
+import { factKeyOf, isMeetingKey, isSeatChange, meetingKeyOf, type PlanBeliefs } from "../rules/plan-facts"
 
 const say = wordsOf("changes")
 
@@ -85,6 +85,31 @@ export async function loadMissedOnLeave(
     }
   }
   return lines
+}
+
+/**
+ * People on leave may follow the group or their page. So of each meeting they may also know the version that stood when their leave
+ * ended. Callers check permissions.
+ */
+export async function withVersionAtReturn(
+  { tx, event }: Pick<Writing, "tx" | "event">,
+  beliefs: PlanBeliefs,
+): Promise<PlanBeliefs> {
+  const ids = [...beliefs].filter(([, own]) => [...own.keys()].some(isMeetingKey)).map(([id]) => id)
+  if (ids.length === 0) return beliefs
+  const returns = await tx.$queryRaw<{ id: string; number: number }[]>`
+    SELECT said."participationId" AS id, max(version.number) AS number
+    FROM "Presence" said JOIN "PlanVersion" version ON version."eventId" = ${event.id} AND version."publishedAt" < said."endedAt"
+    WHERE said."participationId" = ANY(${ids}) AND said.decision = 'APPROVED' GROUP BY 1`
+  const widened = new Map(beliefs)
+  for (const { id, number } of returns) {
+    const own = Array.from(beliefs.get(id) ?? [], ([key, versions]) => {
+      const isNewer = isMeetingKey(key) && versions.some((version) => version && version < number)
+      return [key, isNewer ? [...new Set([...versions, number])] : versions] as const
+    })
+    widened.set(id, new Map(own))
+  }
+  return widened
 }
 
 /** The coming meetings at which a published plan excuses somebody who has since returned from leave. Callers check permissions. */

@@ -23,10 +23,10 @@ import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
 import type { VersionStep } from "../rules/addressees"
 import { standingRemarks } from "../rules/news"
-import { meetingKeyOf } from "../rules/plan-facts"
+import { meetingKeyOf, type PlanBeliefs } from "../rules/plan-facts"
 import type { News, NewsLine, NewsWords, Opening } from "../schema/news"
 import { arrangedInUse } from "./first-lines"
-import { loadPlanNews, type PlanBeliefs } from "./plan-news"
+import { loadPlanNews } from "./plan-news"
 import { loadStaffLines } from "./staff-news"
 
 type Reading = Omit<PublishedReading, "plan">

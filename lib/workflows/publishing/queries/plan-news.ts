@@ -7,6 +7,7 @@ import { FIRST_ROLES, factId, INVITATION, PLAN_PART } from "@/lib/core/notices/s
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import { isSame } from "@/lib/kernel/same"
 import { textIn } from "@/lib/kernel/worded"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
@@ -24,16 +25,14 @@ import {
   hasOwnWording,
 } from "../rules/change-sentences"
 import { expectedAt, isBeyondOpening, type NoticeOccasion, occasionsOf } from "../rules/meeting-notice"
-import { EVENT_DAYS, factKeyOf, type HeardVersion, hasOtherDays } from "../rules/plan-facts"
+import { EVENT_DAYS, factKeyOf, type HeardVersion, hasOtherDays, type PlanBeliefs } from "../rules/plan-facts"
 import type { NewsLine, Opening } from "../schema/news"
 import { loadFilesOutOfReach } from "./attachment-lines"
 import { loadChangeMails } from "./change-mails"
 import { daysWords } from "./event-days"
+import { withVersionAtReturn } from "./missed-on-leave"
 import { type HeardMeeting, loadMeetingOpenings, loadSessionOpenings } from "./openings"
 import { loadSinceRegistration } from "./registrants"
-
-/** The versions that each person may believe, by fact key. */
-export type PlanBeliefs = ReadonlyMap<string, ReadonlyMap<string, readonly HeardVersion[]>>
 
 export type PlanNews = {
   readonly opening?: (locale: Locale) => Opening
@@ -219,10 +218,11 @@ async function loadOpenings(
 /** How the published plan differs from what each of these people heard of it. Callers check permissions. */
 export async function loadPlanNews(
   reading: PublishedReading,
-  beliefs: PlanBeliefs,
+  heard: PlanBeliefs,
   step?: VersionStep,
 ): Promise<Map<string, PlanNews>> {
-  if (beliefs.size === 0) return new Map()
+  if (heard.size === 0) return new Map()
+  const beliefs = await withVersionAtReturn(reading, heard)
   const changed = await loadChanges(reading, beliefs, step)
   const openings = await loadOpenings(reading, beliefs, changed)
   const write = lineWriter(await loadReplaceableIds(reading))
@@ -234,16 +234,16 @@ export async function loadPlanNews(
   const isInOpening = (key: string, change: Change): boolean =>
     key === INVITATION && (isSmallMeeting(reading.event) ? !isBeyondOpening(change) : change.code === "person_added")
   const linesOf = (id: string, key: string, versions: readonly HeardVersion[]): PlanNews["lines"] => {
+    const changesSince = (version: HeardVersion): Change[] =>
+      (changed.get(version)?.changes.get(id)?.get(key) ?? []).filter((change) => !isInOpening(key, change))
     for (const version of versions) {
-      const { before, changes: all } = changed.get(version) ?? {}
-      const changes = all
-        ?.get(id)
-        ?.get(key)
-        ?.filter((change) => !isInOpening(key, change))
-      if (!before || !changes?.length) continue
+      const before = changed.get(version)?.before
+      const changes = changesSince(version)
+      if (!before || changes.length === 0) continue
       const line = (locale: Locale): NewsLine =>
         write(key, version, { participationId: id, changes, before, after: reading.plan }, locale)
-      return [versions.length > 1 ? (locale) => withoutFormerValue(line(locale)) : line]
+      const isCertain = versions.every((other) => other === version || isSame(changesSince(other), changes))
+      return [isCertain ? line : (locale) => withoutFormerValue(line(locale))]
     }
     return []
   }

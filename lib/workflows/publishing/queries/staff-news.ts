@@ -15,6 +15,7 @@ import { holderIdsOf, loadShifts } from "@/lib/session/shifts/queries/rota"
 import { type FollowedMeetings, followMeeting, publishedMeetings } from "@/lib/session/shifts/rules/follow"
 import type { RotaShift } from "@/lib/session/shifts/schema"
 import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
+import type { PlanBeliefs } from "../rules/plan-facts"
 import {
   findMovedMeetings,
   findStaffToTell,
@@ -24,7 +25,6 @@ import {
   type Workforce,
 } from "../rules/staff-news"
 import type { NewsLine } from "../schema/news"
-import type { PlanBeliefs } from "./plan-news"
 
 /** A move, the staff who have to hear of it, and its sentence. */
 export type StaffMove = MovedMeeting & StaffAudience & { readonly word: (locale: Locale) => string }

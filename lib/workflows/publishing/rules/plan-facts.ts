@@ -6,6 +6,9 @@ import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 /** What somebody had heard of a fact of the plan: the number of a version, 0 before the first, or null for a later newcomer. */
 export type HeardVersion = number | null
 
+/** The versions that each person may believe, by fact key. */
+export type PlanBeliefs = ReadonlyMap<string, ReadonlyMap<string, readonly HeardVersion[]>>
+
 /** The key of the event's first and last day. */
 export const EVENT_DAYS = "days"
 

@@ -76,5 +76,5 @@ test("whoever returns hears of the meeting and the bus that moved meanwhile", as
   await move(session, session.opening, "2027-01-13", "09:00")
   await published(session, later(8))
   await undo()
-  expect(await waitingFor("赵四")).toMatch(/由8:30推迟至9:00.*乘车改为：1月13日 周三 08:15/)
+  expect(await waitingFor("赵四")).toMatch(/定于1月13日（周三）9:00.*乘车改为：1月13日 周三 08:15/)
 })
