@@ -2,6 +2,8 @@ import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { possibleBeliefs, withoutUnheardChanges } from "@/lib/core/notices/rules/heard"
 import { storedArrangement } from "@/lib/core/notices/schema/arrangement"
 import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART, STAFF_PART } from "@/lib/core/notices/schema/heard"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { aboutAbsence } from "@/lib/core/presence/rules/remarks"
 import { scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
@@ -19,9 +21,9 @@ import {
 } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Difference, differencesFromHeard, newsIn } from "@/lib/session/itineraries/rules/arrangements"
-import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
 import type { VersionStep } from "../rules/addressees"
+import { occasionForLeave } from "../rules/leave"
 import { standingRemarks } from "../rules/news"
 import { meetingKeyOf, type PlanBeliefs } from "../rules/plan-facts"
 import type { News, NewsLine, NewsWords, Opening } from "../schema/news"
@@ -37,6 +39,19 @@ function beliefsAbout(part: string, heard: Heard): Map<string, Map<string, unkno
   return new Map(all.filter(([, beliefs]) => beliefs.size > 0))
 }
 
+/** Leave implies the loss of the rides and meals that it covers. */
+async function withoutImpliedLosses(
+  { tx, event, plan }: PublishedReading,
+  all: Map<string, Difference[]>,
+): Promise<Map<string, Difference[]>> {
+  const isLoss = ({ news, isRole }: Difference): boolean => news === "lost" && !isRole
+  if (![...all.values()].some((own) => own.some(isLoss))) return all
+  const presence = await presenceOf(event.id, tx)
+  const isImplied = (id: string, found: Difference): boolean =>
+    isLoss(found) && absentOf([id], presence, occasionForLeave(found, plan)).length > 0
+  return new Map(Array.from(all, ([id, own]) => [id, own.filter((found) => !isImplied(id, found))]))
+}
+
 /** Beds, buses and meals, which follow the published plan. */
 async function arrangedSources(reading: PublishedReading, isWithFirstNotice: boolean): Promise<FactSource[]> {
   const excused = new Set(
@@ -46,7 +61,8 @@ async function arrangedSources(reading: PublishedReading, isWithFirstNotice: boo
     noun: arranged.noun,
     async compare(_, heard) {
       const present = await arranged.read(reading)
-      const all = withComparisons(arranged, differencesFromHeard(heard, present, reading.now))
+      const compared = withComparisons(arranged, differencesFromHeard(heard, present, reading.now))
+      const all = arranged.followsMeetings ? await withoutImpliedLosses(reading, compared) : compared
       const sentences =
         all.size > 1 || isWithFirstNotice
           ? arranged.forGroup?.({ plan: reading.plan, present, differences: all, isWithFirstNotice })
@@ -194,13 +210,6 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
     const only = count === 1 && !roles ? nouns[0] : undefined
     if (!openingIn && !roles && count === 0) continue
     const isExcused = remarks.some(({ key }) => key === aboutAbsence(WHOLE_EVENT))
-    // The confirmation of leave implies the lost rides and meals.
-    for (const { noun, differences } of isExcused ? nouns : [])
-      if (Object.values(ARRANGEMENTS).some(({ arranged }) => arranged.noun === noun && arranged.followsMeetings))
-        differences.set(
-          id,
-          (differences.get(id) ?? []).filter((found) => found.news !== "lost" || found.isRole),
-        )
     news.set(id, (locale): NewsWords => {
       const opening = openingIn?.(locale)
       const planLines = lines.map((line) => line(locale))

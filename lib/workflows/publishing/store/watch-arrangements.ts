@@ -1,11 +1,12 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { Answer, EventState, Told, Writing } from "@/lib/core/contracts/change"
 import { loadUntold } from "@/lib/core/notices/queries/untold"
+import { possibleBeliefs } from "@/lib/core/notices/rules/heard"
 import { storedArrangement } from "@/lib/core/notices/schema/arrangement"
 import { INVITATION } from "@/lib/core/notices/schema/heard"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
 import {
   linesOfDifferences,
@@ -16,6 +17,7 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Arrangements, type Difference, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { arrangedInUse } from "../queries/first-lines"
+import { occasionForLeave } from "../rules/leave"
 import { type KeptPlace, keepAnswers, takeKept } from "./kept-answers"
 
 /** Somebody whose leave begins or ends with the write. */
@@ -67,16 +69,21 @@ async function compareForAbsentee(
   const heard = new Map([...setAside, ...before].map((arrangement) => [arrangement.key, arrangement]))
   const differences = differencesOf(new Map([[id, [...heard.values()]]]), new Map([[id, after]])).get(id) ?? []
   const lost = differences.filter(({ news, isRole }) => news === "lost" && !isRole)
-  if (lost.length === 0) return differences
+  if (lost.length === 0 && !isLeaving) return differences
   const presence = state?.presence ?? (await presenceOf(event.id, tx))
-  const missed = lost.filter(({ at, meetingId }) => {
-    const start = plan.meetings.find((meeting) => meeting.id === meetingId)?.startsAt
-    const startsAt = start ? new Date(start) : fromMinutes(at)
-    return isLeaving || awayFrom(presence, id, meetingId ? { meetingId, startsAt } : startsAt)
-  })
-  const untold = new Set((await loadUntold(tx, [id], now)).get(id)?.map(({ key }) => key))
+  const isMissed = (item: Arrangement): boolean => Boolean(awayFrom(presence, id, occasionForLeave(item, plan)))
+  const missed = lost.filter((item) => isLeaving || isMissed(item))
+  const untoldRows = (await loadUntold(tx, [id], now)).get(id) ?? []
+  const untold = new Set(untoldRows.map(({ key }) => key))
+  // They still count on what was cancelled before they heard of it.
+  const cancelled = [...possibleBeliefs(untoldRows.filter(({ part }) => part === noun))]
+    .filter(([key]) => !heard.has(key))
+    .flatMap(([, values]) => storedArrangement.array().parse(values.filter(Boolean).slice(-1)))
+    .filter(isMissed)
   // A first notice that is told during the leave has none of them.
-  const known = missed.filter(({ key }) => !untold.has(key) && !untold.has(INVITATION)).map(({ was }) => was)
+  const known = untold.has(INVITATION)
+    ? []
+    : [...missed.filter(({ key }) => !untold.has(key)).map(({ was }) => was), ...cancelled]
   if (known.length > 0) await keepAnswers(writing, place, { id, name: "" }, { [noun]: known })
   return differences.filter((difference) => !missed.includes(difference))
 }
