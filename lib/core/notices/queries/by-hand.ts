@@ -73,9 +73,10 @@ const KNOWN = Prisma.sql`
 export const stillWaits = (now: Date): Prisma.Sql =>
   Prisma.sql`m."toldAt" IS NULL AND ${LAPSES_AT} > ${now} AND known.how IS NULL`
 
-/** SQL condition: the same, but for an answer that is being recorded at `now`. */
+/** SQL condition: the same, but for an answer that is being recorded at `now`, or for leave. It waits again if they are withdrawn. */
 export const waitedUntil = (now: Date): Prisma.Sql =>
-  Prisma.sql`m."toldAt" IS NULL AND ${LAPSES_AT} > ${now} AND (known.how IS NULL OR known.at = ${now})`
+  Prisma.sql`m."toldAt" IS NULL AND ${LAPSES_AT} > ${now} AND (known.how IS NULL OR known.at = ${now}
+    OR known.at IN (SELECT "saidAt" FROM "Presence" WHERE "participationId" = place.id AND answer <> 'ATTEND' AND "endedAt" IS NULL))`
 
 const rowsWhere = (which: Prisma.Sql): Prisma.Sql => Prisma.sql`
   FROM "HandMessage" m JOIN "Participation" place ON place.id = m."participationId" JOIN "Event" e ON e.id = place."eventId"
