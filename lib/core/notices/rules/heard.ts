@@ -1,3 +1,4 @@
+import { isSame } from "@/lib/kernel/same"
 import type { HeardRow } from "../schema/heard"
 import { FIRST_ROLES, INVITATION, PLAN_PART } from "../schema/heard"
 
@@ -9,9 +10,9 @@ export function possibleBeliefs(rows: readonly HeardRow[]): Map<string, unknown[
   const beliefs = new Map<string, unknown[]>()
   const previous = new Map<string, HeardRow>()
   for (const row of rows) {
-    const earlier = previous.get(row.key)
-    if (!earlier) beliefs.set(row.key, [row.value])
-    else if (earlier.copiedFor.length > 0) beliefs.get(row.key)?.push(row.value)
+    const values = beliefs.get(row.key) ?? []
+    const mayBeHeard = previous.get(row.key)?.copiedFor.length !== 0
+    if (mayBeHeard && !values.some((value) => isSame(value, row.value))) beliefs.set(row.key, [...values, row.value])
     previous.set(row.key, row)
   }
   return beliefs

@@ -18,6 +18,8 @@ test.each([
   ["a1*", { a: [1] }],
   ["a1* a2 a3", { a: [1, 2] }],
   ["a1 a2* a3", { a: [1, 3] }],
+  ["a1* a1", { a: [1] }],
+  ["a1* a2* a1", { a: [1, 2] }],
   ["a1 b5* a2 b6", { a: [1], b: [5, 6] }],
 ])("after %s somebody may believe %j", (history, expected) => {
   expect(Object.fromEntries(possibleBeliefs(rows(history, Number)))).toEqual(expected)
