@@ -50,6 +50,7 @@ export function timetableOf(rides: readonly Arrangement[], first: Arrangement, p
 
 const hasOnlyNewStop = ({ was, ...ride }: Difference): boolean =>
   was !== undefined &&
+  !was.isUncertain &&
   isRide(ride) &&
   stopOf(was) !== stopOf(ride) &&
   busOf(was) === busOf(ride) &&

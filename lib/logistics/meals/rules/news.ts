@@ -19,6 +19,8 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 type Servings = readonly (readonly [Arrangement, readonly string[]])[]
 
 const isPacked = ({ sentence }: Arrangement): boolean => sentence.values.packed === "true"
+const keepsKnownTime = ({ was, sentence }: Difference): boolean =>
+  was !== undefined && !was.isUncertain && isSame(was.sentence.values.time, sentence.values.time)
 const dinersOf = (servings: Servings): string =>
   servings
     .flatMap(([, ids]) => ids)
@@ -93,8 +95,7 @@ export function mealsForGroup(news: GroupNews): GroupSentences {
       place: place || "none",
       packed,
     }
-    if (first.was && place && shared.every((meal) => isSame(meal.was?.sentence.values.time, meal.sentence.values.time)))
-      return { key: "mail.groupElsewhere", values }
+    if (place && shared.every(keepsKnownTime)) return { key: "mail.groupElsewhere", values }
     if (first.news === "changed") return { key: "mail.groupMoved", values }
     const routine = routineOf(servings, 0)
     const isUsual = [...sittings.values()].some(

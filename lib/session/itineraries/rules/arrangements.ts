@@ -10,10 +10,13 @@ export const beginsSoon = (at: number, now: Date): boolean => at < toMinutes(now
 /** By person. */
 export type Arrangements = ReadonlyMap<string, readonly Arrangement[]>
 
+/** What somebody heard of an arrangement. `isUncertain`: they may have heard another value instead. */
+export type HeardArrangement = Arrangement & { readonly isUncertain?: boolean }
+
 /** What holds now, or else what is lost. `at`: the earlier of the old and the new time. */
 export type Difference = Arrangement & {
   readonly news: "given" | "changed" | "lost"
-  readonly was?: Arrangement
+  readonly was?: HeardArrangement
   /** The person's own lists do not show this change, so their home has to say it. */
   readonly isUnlisted?: boolean
   /** Replaces the sentence for somebody who has certainly heard `was`. */
@@ -27,7 +30,7 @@ export type Difference = Arrangement & {
 }
 
 /** What people heard last of the arrangements that have changed since, by person and key. Null: nothing. */
-export type HeardArrangements = ReadonlyMap<string, ReadonlyMap<string, Arrangement | null>>
+export type HeardArrangements = ReadonlyMap<string, ReadonlyMap<string, HeardArrangement | null>>
 
 /** Gives each arrangement to its people. */
 export function byPerson(shared: Iterable<readonly [Arrangement, Iterable<string>]>): Arrangements {

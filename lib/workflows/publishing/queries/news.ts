@@ -1,4 +1,3 @@
-import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { possibleBeliefs, withoutUnheardChanges } from "@/lib/core/notices/rules/heard"
 import { storedArrangement } from "@/lib/core/notices/schema/arrangement"
 import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART, STAFF_PART } from "@/lib/core/notices/schema/heard"
@@ -20,7 +19,12 @@ import {
   withComparisons,
 } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { type Difference, differencesFromHeard, newsIn } from "@/lib/session/itineraries/rules/arrangements"
+import {
+  type Difference,
+  differencesFromHeard,
+  type HeardArrangement,
+  newsIn,
+} from "@/lib/session/itineraries/rules/arrangements"
 import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
 import type { VersionStep } from "../rules/addressees"
 import { occasionForLeave } from "../rules/leave"
@@ -82,6 +86,9 @@ async function arrangedSources(reading: PublishedReading, isWithFirstNotice: boo
   }))
 }
 
+const beliefAt = (values: readonly unknown[], nth: number): HeardArrangement | null =>
+  values[nth] ? { ...storedArrangement.parse(values[nth]), isUncertain: values.length > 1 } : null
+
 /** A fact is news if it differs from any value that the person may believe. */
 async function loadDifferences(
   reading: Reading,
@@ -91,16 +98,12 @@ async function loadDifferences(
   const beliefs = beliefsAbout(noun, heard)
   const found = new Map<string, Difference[]>()
   for (let nth = 0; ; nth += 1) {
-    const asked = new Map<string, Map<string, Arrangement | null>>()
+    const asked = new Map<string, Map<string, HeardArrangement | null>>()
     for (const [id, own] of beliefs) {
       const open = [...own].filter(
         ([key, values]) => nth < values.length && !found.get(id)?.some((news) => news.key === key && !news.forGroup),
       )
-      if (open.length > 0)
-        asked.set(
-          id,
-          new Map(open.map(([key, values]) => [key, values[nth] ? storedArrangement.parse(values[nth]) : null])),
-        )
+      if (open.length > 0) asked.set(id, new Map(open.map(([key, values]) => [key, beliefAt(values, nth)])))
     }
     if (asked.size === 0) return found
     for (const [id, own] of await compare(reading, asked)) {

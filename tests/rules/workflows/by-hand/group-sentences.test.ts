@@ -23,14 +23,16 @@ function bed(leaves: number, room = "301"): Arrangement {
   return { key: "bed", at: 0, sentence: { key: "mail.room", values } }
 }
 
-function meal(time: string): Arrangement {
-  const values = { sitting: "午餐", time: { dayAndTime: minute(time) }, place: "", packed: "false", audience: "lodged" }
+function meal(time: string, place = ""): Arrangement {
+  const values = { sitting: "午餐", time: { dayAndTime: minute(time) }, place, packed: "false", audience: "lodged" }
   return { key: "meal s", at: minute(time), sentence: { key: "mail.meal", values } }
 }
 
 const WORDING = { buses: ridesForGroup, lodging: staysForGroup, meals: mealsForGroup }
 const RIDES = [ride("08:20"), ride("08:20", "西楼")]
 const LUNCH = [meal("12:00"), meal("12:00")]
+/** The first of them may have heard something else in a text that was only copied. */
+const inDoubt = ([first, ...others]: Arrangement[]) => [{ ...first, isUncertain: true }, ...others]
 const oneEach = (all: Arrangement[]) => new Map(all.map((own, id) => [`${id}`, [own]]))
 
 test.each<[keyof typeof WORDING, string, Arrangement[], Arrangement[]]>([
@@ -54,6 +56,7 @@ test.each<[keyof typeof WORDING, string, Arrangement[], Arrangement[]]>([
     Array(2).fill(ride("08:20", "东楼", "3号车")),
     Array(2).fill(ride("08:20", "北门", "3号车")),
   ],
+  ["buses", "", inDoubt(Array(2).fill(ride("08:20", "东楼", "3号车"))), Array(2).fill(ride("08:20", "北门", "3号车"))],
   ["buses", "", RIDES, RIDES.toReversed()],
   [
     "lodging",
@@ -75,6 +78,13 @@ test.each<[keyof typeof WORDING, string, Arrangement[], Arrangement[]]>([
     "原定1月13日的午餐，改在1月13日分批用餐：城关镇 12:30、南坪镇 12:45。",
     LUNCH,
     [meal("12:30"), meal("12:45")],
+  ],
+  ["meals", "1月13日午餐改在西厅，时间不变。", LUNCH, Array(2).fill(meal("12:00", "西厅"))],
+  [
+    "meals",
+    "原定1月13日的午餐，改在1月13日12:00用餐，地点为西厅。",
+    inDoubt(LUNCH),
+    Array(2).fill(meal("12:00", "西厅")),
   ],
   ["meals", "原定1月13日的午餐，现已取消。", LUNCH, []],
   ["meals", "", [...LUNCH, meal("12:00")], [meal("12:00")]],
