@@ -90,6 +90,16 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
     return <ActionButton {...button} label={t("reopen")} done={t("reopened")} action={actions.reopen} input={input} />
   return (
     <>
+      {status === "OPEN" ? (
+        <ActionButton
+          {...button}
+          tone="quiet"
+          label={t(isOwn ? "mine.gotIt" : "accept")}
+          done={t("accepted")}
+          action={actions.accept}
+          input={input}
+        />
+      ) : null}
       {proof === "tick" ? (
         <ActionButton
           {...button}
@@ -124,16 +134,6 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
           />
         </FormDialog>
       )}
-      {status === "OPEN" ? (
-        <ActionButton
-          {...button}
-          tone="quiet"
-          label={t(isOwn ? "mine.gotIt" : "accept")}
-          done={t("accepted")}
-          action={actions.accept}
-          input={input}
-        />
-      ) : null}
       {step}
     </>
   )

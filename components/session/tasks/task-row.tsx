@@ -45,15 +45,14 @@ export function TaskRow({ task, scene: { zone, now, editable, staff, actions }, 
         ) : (
           task.ownerName || <span className="text-seal">● {t("noOwner")}</span>
         )}
-        {task.status === "ACCEPTED" ? <div className="text-pine text-sm">✓ {t("mine.confirmed")}</div> : null}
       </div>
       <div className={classNames("w-36 text-[14px]", task.dueAt ? "text-ink-2" : "text-amber")}>
         {dueText(task, zone, locale) || t("noDue")}
       </div>
-      <div className="min-w-24">
+      <div className="min-w-32">
         <TaskBadge task={task} zone={zone} now={now} />
       </div>
-      <div className="flex min-w-44 justify-end gap-1.5">
+      <div className="flex min-w-52 justify-end gap-1.5">
         <TaskSteps task={task} actions={actions} />
         {editable ? (
           <Button size="sm" tone="quiet" onClick={onEdit} aria-label={t("editOf", { title: task.title })}>
