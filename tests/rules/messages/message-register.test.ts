@@ -156,6 +156,16 @@ describe("English, in plain words", () => {
     expect(faults(english, not)).toEqual([])
   })
 
+  it.each([
+    ["tasks.", "confirm", /\baccept/i],
+    ["arrangement.", "session", /\bmeeting/i],
+    ["notices.standing.", "coming", /\battending/i],
+  ])("in %s says %s, as the screens beside it do", (prefix, _, not) => {
+    const own = english.filter(({ key }) => key.startsWith(prefix))
+    expect(own.length).toBeGreaterThan(5)
+    expect(faults(own, not)).toEqual([])
+  })
+
   it("says attendee and place card, except in the headings and sheet names of exports, which programs read", () => {
     const onScreen = english.filter(({ key }) => !(key in FIRST_HEADINGS.en) && !key.startsWith("documents.sheet."))
     expect(faults(onScreen, /\b(?:participant|name card)s?\b/i)).toEqual([])
