@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest"
-import { recordReturn } from "@/lib/core/leave/store/periods"
+import { withdrawLeave } from "@/lib/core/leave/store/request"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -7,7 +7,6 @@ import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
 import { makeChange } from "@/tests/support/late-change"
 import { tellEverybody, waitingLines } from "@/tests/support/untold"
-import { atForm } from "../late-change/busy-session"
 import { lateDesk, later } from "../late-change/desk"
 import { accepted } from "../publishing/flow"
 
@@ -25,7 +24,9 @@ async function newsAfter(steps: readonly string[]): Promise<string[]> {
     vi.spyOn(clock, "now").mockReturnValue(now)
     if (step === "return") {
       const { id } = await db().presence.findFirstOrThrow({ where: { participationId: who, endedAt: null } })
-      await (await atForm(() => editPlan(recordReturn)(organiser, { eventId, id }, now))).agree()
+      accepted(
+        await editPlan(withdrawLeave)({ kind: "delegate", eventId, participationId: who, name: "王伟" }, id, now),
+      )
       continue
     }
     const happened =

@@ -3,6 +3,8 @@ import { decidePresence } from "@/lib/core/leave/store/decide"
 import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
 import { leaveFields } from "@/lib/core/presence/schema"
 import { textIn } from "@/lib/kernel/worded"
+import { saveSittingInput } from "@/lib/logistics/meals/schema/inputs"
+import { removeSitting, saveSitting } from "@/lib/logistics/meals/store/sittings"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
@@ -10,9 +12,11 @@ import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
 import { undoAndReview } from "@/tests/support/late-change"
+import { tellEverybody } from "@/tests/support/untold"
 import { accepted, NOW } from "../publishing/flow"
 import { busySession } from "./busy-session"
 import { later } from "./desk"
+import { type BeforeLeave, onLeave } from "./on-leave"
 
 freshDatabase({ forEachTest: true })
 beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
@@ -83,4 +87,26 @@ test("an undo that leaves the leave standing does not call the person back", asy
   const told = JSON.stringify(await db().noticeRecipient.findMany({ select: { changes: true } }))
   expect(told).toContain("您不再担任")
   expect(told).not.toContain(BACK)
+})
+
+const postponeLunch: BeforeLeave = async ({ organiser, eventId }, sittingId) => {
+  const { revision } = await db().sitting.findUniqueOrThrow({ where: { id: sittingId } })
+  const lunch = { eventId, sittingId, revision, name: "午餐", day: "2027-01-13", from: "12:30", to: "13:00" }
+  accepted(await saveSitting(organiser, saveSittingInput.parse(lunch), later(1)))
+}
+const cancelLunch: BeforeLeave = async ({ organiser, eventId }, sittingId) =>
+  accepted(await removeSitting(organiser, { eventId, sittingId }, later(1)))
+
+test.each([
+  ["desk", "moved", postponeLunch, /午餐.*12:30/],
+  ["request", "moved", postponeLunch, /午餐.*12:30/],
+  ["desk", "cancelled", cancelLunch, /取消午餐.*12:00/],
+  ["request", "cancelled", cancelLunch, /取消午餐.*12:00/],
+] as const)("leave by %s puts off the news of a %s meal until the return", async (way, _, change, news) => {
+  const { withdraw, waitingFor } = await onLeave(way, change)
+  expect(await waitingFor("王伟")).toMatch(news)
+  expect(await waitingFor("赵四")).not.toContain("午餐")
+  await tellEverybody(later(7))
+  await withdraw()
+  expect(await waitingFor("赵四")).toMatch(news)
 })
