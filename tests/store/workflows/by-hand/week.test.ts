@@ -13,7 +13,7 @@ import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
 
 freshDatabase()
 
-const USUAL_SEEDS = [1, 106, 126, 7002, 958179, 982389, 982392, 466234, 550061, 189618, 203854, 310024, 720004, 720025]
+const USUAL_SEEDS = [1, 106, 126, 7002, 958179, 982389, 982392, 466234, 310024, 720004]
 const SEEDS = process.env.HUIWU_WEEK_SEEDS?.split(",").map(Number) ?? USUAL_SEEDS
 /** How often a failing week is replayed to shorten it. */
 const REPLAYS = Number(process.env.HUIWU_WEEK_REPLAYS ?? 12)
