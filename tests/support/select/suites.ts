@@ -78,6 +78,7 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/session/tasks/preparation",
       "journeys/session/unit-receipts/receipts",
       "journeys/workflows/late-change/late-change-desk",
+      "journeys/workflows/personal-page/helpers-and-sponsors",
       "journeys/workflows/publishing/releases",
       "journeys/workflows/search/search",
       "journeys/workflows/start/first-hour",
