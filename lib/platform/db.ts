@@ -12,6 +12,7 @@ import { log, reasonOf } from "./log"
 import { queriesInTurn } from "./one-at-a-time"
 import { patient } from "./patient"
 import { CONNECT_TIMEOUT, poolConfig } from "./postgres/connection"
+import { detachedClient } from "./postgres/detached-client"
 import { PerhapsSaved } from "./trouble"
 
 export type Tx = Prisma.TransactionClient
@@ -43,7 +44,9 @@ function connected(): Shared {
   const url = databaseUrl()
   if (shared.huiwuPrisma?.url !== url) {
     const max = Number(process.env.DATABASE_POOL ?? 10)
-    const pool = poolConfig(url, { max, keepAlive: true, connectionTimeoutMillis: CONNECT_TIMEOUT })
+    const outside = AsyncLocalStorage.snapshot()
+    const Client = detachedClient(outside)
+    const pool = poolConfig(url, { Client, max, keepAlive: true, connectionTimeoutMillis: CONNECT_TIMEOUT })
     const driver = new PrismaPg(pool, { statementNameGenerator: nameOfStatement })
     const adapter = queriesInTurn(skipEmptyRelations(patient(driver)), (made) => {
       watchPool(made)
@@ -53,7 +56,7 @@ function connected(): Shared {
       url,
       // The other error formats capture a stack trace for every query.
       client: new PrismaClient({ adapter, transactionOptions, errorFormat: "minimal" }),
-      outside: AsyncLocalStorage.snapshot(),
+      outside,
     }
   }
   return shared.huiwuPrisma
