@@ -1,4 +1,3 @@
-import ICAL from "ical.js"
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest"
 import { loadBackup } from "@/lib/cli/backup-load"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
@@ -9,6 +8,7 @@ import { closeDb, db } from "@/lib/platform/db"
 import { makeDatabase } from "@/tests/support/clone"
 import { forgetDatabase } from "@/tests/support/forget-database"
 import { NEW_YORK } from "@/tests/support/office-profile"
+import { readCalendar } from "@/tests/support/releases/read-calendar"
 import { accessOf, backupOf, RECORDED_AT, RECORDING, releasesAfter } from "@/tests/support/releases/recorded"
 import { compareWithBackup } from "@/tests/support/releases/stored-rows"
 import { act, actAs, get } from "@/tests/support/releases/visitor"
@@ -29,16 +29,6 @@ if (RECORDING) {
   const { ACCESS } = await import("@/tests/support/releases/make-stored")
   vi.stubEnv("NEXTAUTH_SECRET", ACCESS.secret)
   await (await import("@/tests/support/releases/make-conference")).makeConference(RECORDING, database.url, ACCESS)
-}
-
-/** The entries of a calendar that take place, each as its start in UTC and its title. */
-async function readCalendar(address: string): Promise<string[]> {
-  return new ICAL.Component(ICAL.parse(await (await get(address)).text()))
-    .getAllSubcomponents("vevent")
-    .filter((entry) => entry.getFirstPropertyValue("status") !== "CANCELLED")
-    .map((entry) => new ICAL.Event(entry))
-    .map(({ startDate, summary }) => `${startDate.toJSDate().toISOString().slice(5, 16)} ${summary}`)
-    .sort()
 }
 
 const KEYNOTE = "02-11T14:00 Opening Keynote"

@@ -79,7 +79,7 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
   it("has rows in every table, and every cell of them is restored", async () => {
     const { tables, lost } = await compareWithBackup(database.url, backupOf(release))
     expect(tables.length).toBeGreaterThan(35)
-    expect(unfilled(release, tables)).toEqual([])
+    expect(await unfilled(release)).toEqual([])
     expect(lost, "a migration that changes stored values says how in tests/support/releases/migrated.ts").toEqual([])
   })
 
@@ -214,13 +214,16 @@ async function lostByImport(file: string): Promise<string[]> {
   return lost.filter((change) => !change.startsWith("Event.draftRevision "))
 }
 
+const DEMO_FILES = ["assembly-event.json", "assembly-call.json", "assembly-retreat.json"]
+
 // The first release had no event files, and the second no visits.
 describe.each(releasesAfter("e991d55"))("the event files of %s", (release) => {
   const names = releasesAfter("62881751").includes(release) ? ["event.json", "visit.json"] : ["event.json"]
   const files = names.map((name) => fileOf(release, name))
 
   it("have rows in every table between them", () => {
-    const all = files.map((file) => withoutIds(readFileSync(file, "utf8")))
+    const ofDemo = releasesAfter("36f3aca5a").includes(release) ? DEMO_FILES.map((name) => fileOf(release, name)) : []
+    const all = [...files, ...ofDemo].map((file) => withoutIds(readFileSync(file, "utf8")))
     expect(Object.keys(all[0] ?? {}).filter((name) => all.every((tables) => tables[name]?.length === 0))).toEqual([])
   })
 
@@ -234,5 +237,13 @@ describe.each(releasesAfter("e991d55"))("the event files of %s", (release) => {
     it("include an English conference, which is imported with all its rows", async () => {
       await emptyDatabase()
       expect(await lostByImport(fileOf(release, "conference-event.json"))).toEqual([])
+    })
+
+  if (releasesAfter("36f3aca5a").includes(release))
+    it.each(DEMO_FILES)("include %s, which is imported with all its rows", async (name) => {
+      await emptyDatabase()
+      const lost = await lostByImport(fileOf(release, name))
+      // A file names the venue's picture, but does not contain it.
+      expect(lost.filter((change) => !change.includes(".floorPlan.picture was "))).toEqual([])
     })
 })

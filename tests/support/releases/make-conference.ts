@@ -91,7 +91,9 @@ export async function makeConference(release: string, url: string, access: Omit<
   must("programme", await importScheduleFile(organiser, eventId, Buffer.from(PROGRAMME), "programme.csv"))
   const meetingId = async (title: string) => (await db().meeting.findFirstOrThrow({ where: { title } })).id
   const reserved = await db().participation.findFirstOrThrow({ where: { person: { isPlaceholder: true } } })
-  await act("giveName", { eventId, participationId: reserved.id, text: "Iris Jones" })
+  const person = { personId: null, name: "Iris Jones", post: "" }
+  const naming = { kind: "name", id: reserved.id, was: "", person, inPlaceOf: "", reason: "" }
+  await act("changePlaces", { eventId, changes: [naming] })
   await act("seatEverybody", { eventId })
   const shift = { title: "Front desk 8:00-10:00", standard: "", priority: 2, helperIds: [], dueAt: null }
   await act("createTask", {

@@ -95,9 +95,7 @@ export async function makeStored(release: string, url: string): Promise<void> {
   await db().backupRun.updateMany({ data: { host: "huiwu", file: "backups/huiwu-2027-01-13-1200.huiwu" } })
 
   const about = { version: productVersion(), madeAt: RECORDED_AT, key }
-  const { tables } = await writeBackup(url, fileOf(release, "backup.huiwu"), about)
-  const empty = unfilled(release, tables)
-  if (empty.length > 0) throw new Error(`Add steps to a file make-*.ts that fill these tables: ${empty.join(", ")}`)
+  await writeBackup(url, fileOf(release, "backup.huiwu"), about)
   const { id: changeId } = await db().lateChange.findFirstOrThrow()
   const { id: incidentId } = await db().incident.findFirstOrThrow()
   const { id: electionId } = await db().election.findFirstOrThrow({ where: { title: "选举" } })
@@ -105,4 +103,6 @@ export async function makeStored(release: string, url: string): Promise<void> {
     ...ACCESS,
     ids: { ...ids, ...byHand, ...steps, ...poll, changeId, incidentId, electionId },
   })
+  const empty = await unfilled(release)
+  if (empty.length > 0) throw new Error(`Add steps to a file make-*.ts that fill these tables: ${empty.join(", ")}`)
 }

@@ -15,7 +15,7 @@ export const RELEASES: readonly string[] = RECORDING
   : readdirSync(FOLDER).filter((name) => /^[0-9a-f]{7,40}$/.test(name))
 
 /** The releases that lack some of the records, oldest first. */
-const EARLIEST = ["e991d55", "62881751", "c8b65e88", "70fa522fa"] as const
+const EARLIEST = ["e991d55", "62881751", "c8b65e88", "70fa522fa", "36f3aca5a"] as const
 
 /** The releases that came after one of the earliest. */
 export const releasesAfter = (release: (typeof EARLIEST)[number]): string[] =>
@@ -47,8 +47,8 @@ const accessShape = z.object({
 })
 export type Access = z.output<typeof accessShape>
 
-/** A release stores a Chinese office, and from 0.5.0 also an English installation, whose files have this prefix. */
-type Prefix = "" | "conference-"
+/** A release stores a Chinese office, from 0.5.0 an English conference, and from 0.6.0 the English demo. Their files have this prefix. */
+type Prefix = "" | "conference-" | "assembly-"
 
 export const accessOf = (release: string, prefix: Prefix = ""): Access =>
   readRecord(release, `${prefix}access.json`, accessShape)

@@ -1,10 +1,10 @@
 import { text } from "node:stream/consumers"
 import { Client } from "pg"
 import { to as copyTo } from "pg-copy-streams"
-import { readBackup, type TableInfo } from "@/lib/platform/backup/file"
+import { readBackup, type TableInfo, verifyBackup } from "@/lib/platform/backup/file"
 import type { BackupFile } from "@/lib/platform/backup/seal"
 import { type Migrated, migratedSince } from "./migrated"
-import { releasesAfter } from "./recorded"
+import { backupOf, releasesAfter } from "./recorded"
 
 /** Instants are written in the zone of the server, which differs from one to the next. */
 const cellsOf = (copied: string): string[][] =>
@@ -67,8 +67,12 @@ export async function compareWithBackup(
 /** `RowChange` has rows only within a transaction, and no release after c8b65e88 writes to `CarChange`. */
 const NEVER_FILLED = ["RowChange", "CarChange"]
 
-/** The names of the empty tables that the release could have filled. */
-export function unfilled(release: string, tables: readonly TableInfo[]): string[] {
+/** The names of the tables that the release could have filled, and that are empty in all its back-ups. */
+export async function unfilled(release: string): Promise<string[]> {
   const spared = releasesAfter("c8b65e88").includes(release) ? NEVER_FILLED : []
-  return tables.filter(({ name, rows }) => rows === 0 && !spared.includes(name)).map(({ name }) => name)
+  const prefixes = releasesAfter("36f3aca5a").includes(release) ? (["", "assembly-"] as const) : ([""] as const)
+  const headers = await Promise.all(prefixes.map((prefix) => verifyBackup(backupOf(release, prefix))))
+  const tables = headers.flatMap((header) => header.tables)
+  const filled = new Set([...spared, ...tables.filter(({ rows }) => rows > 0).map(({ name }) => name)])
+  return [...new Set(tables.map(({ name }) => name))].filter((name) => !filled.has(name))
 }

@@ -1,0 +1,109 @@
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest"
+import { loadBackup } from "@/lib/cli/backup-load"
+import { setOfficeProfile } from "@/lib/kernel/office-profile"
+import { clock } from "@/lib/platform/clock"
+import { closeDb, db } from "@/lib/platform/db"
+import { makeDatabase } from "@/tests/support/clone"
+import { forgetDatabase } from "@/tests/support/forget-database"
+import { readCalendar } from "@/tests/support/releases/read-calendar"
+import { accessOf, backupOf, RECORDED_AT, RECORDING, releasesAfter } from "@/tests/support/releases/recorded"
+import { compareWithBackup } from "@/tests/support/releases/stored-rows"
+import { act, actAs, get } from "@/tests/support/releases/visitor"
+import { ask } from "@/tests/support/whole-state"
+
+const database = await makeDatabase()
+vi.stubEnv("DATABASE_URL", database.url)
+vi.stubEnv("SMTP_URL", "smtp://localhost:25")
+
+afterAll(async () => {
+  await closeDb()
+  await database.drop()
+  vi.restoreAllMocks()
+  vi.unstubAllEnvs()
+})
+
+if (RECORDING) {
+  const { ACCESS } = await import("@/tests/support/releases/make-stored")
+  vi.stubEnv("NEXTAUTH_SECRET", ACCESS.secret)
+  await (await import("@/tests/support/releases/make-assembly")).makeAssembly(RECORDING, database.url, ACCESS.secret)
+}
+
+describe.each(releasesAfter("36f3aca5a"))("the English demo of %s, with unfinished work", (release) => {
+  const { secret, loginName, ids } = accessOf(release, "assembly-")
+  const scheduleOf = (name: string) => readCalendar(`/p/${ids[name]}/calendar.ics`)
+  let lost: string[]
+
+  beforeAll(async () => {
+    await closeDb()
+    await ask(database.url, "DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+    forgetDatabase()
+    vi.stubEnv("NEXTAUTH_SECRET", secret)
+    vi.spyOn(clock, "now").mockReturnValue(RECORDED_AT)
+    await loadBackup(database.url, backupOf(release, "assembly-"))
+    ;({ lost } = await compareWithBackup(database.url, backupOf(release, "assembly-")))
+    setOfficeProfile({ language: "en", country: "GB", zone: "Europe/London", organisation: "other" })
+    await actAs(loginName)
+  })
+
+  it("is restored with every cell", () => expect(lost).toEqual([]))
+
+  it("shows attendees neither the held-back move nor the new session, and keeps both for the organiser", async () => {
+    const schedule = await scheduleOf("Martin Hale")
+    expect(schedule).toContain("01-17T09:30 Annual General Meeting")
+    expect(schedule.join()).not.toContain("Seed swap")
+    expect(await db().meeting.findUnique({ where: { id: ids.heldId } })).toMatchObject({
+      startsAt: new Date("2027-01-17T10:00:00Z"),
+    })
+    expect(await db().meeting.count({ where: { title: "Seed swap" } })).toBe(1)
+  })
+
+  it("keeps a deleted session, a removed person and the former seats in the published plan", async () => {
+    const where = { eventId: ids.eventId, status: "PUBLISHED" } as const
+    const { snapshot } = await db().planVersion.findFirstOrThrow({ where, orderBy: { number: "desc" } })
+    expect(snapshot.meetings.map(({ id }) => id)).toContain(ids.deletedId)
+    expect(snapshot.people.map(({ id }) => id)).toContain(ids.removedId)
+    const drafted = await db().seatAssignment.findMany({ where: { planId: ids.dinnerPlanId } })
+    const { seats } = snapshot.seating.find(({ meetingId }) => meetingId === ids.dinnerId)
+    const isMoved = ({ participationId, seatId }) =>
+      seats.some((seat) => seat.participationId === participationId && seat.seatId !== seatId)
+    expect(drafted.filter(isMoved)).toHaveLength(2)
+  })
+
+  it("keeps the absent speaker's stand-in, and the substitute", async () => {
+    expect(await scheduleOf("Fatima Noor")).toEqual([])
+    const speakers = await db().meetingScope.findMany({
+      where: { meetingId: ids.workshopId, role: "SPEAK" },
+      include: { participation: { include: { person: true } } },
+    })
+    expect(speakers.map(({ participation }) => participation.person.name)).toEqual(["Nia Chaudhry"])
+    expect(await scheduleOf("Grace Linley")).toContain("01-16T09:30 Opening plenary")
+  })
+
+  it("keeps the series with its skipped and its moved date", async () => {
+    const dates = await db().meeting.findMany({ where: { title: "Grants panel" }, orderBy: { startsAt: "asc" } })
+    expect(dates.map(({ startsAt }) => startsAt.toISOString().slice(5, 16))).toEqual([
+      "01-20T15:00",
+      "02-04T11:00",
+      "02-10T15:00",
+    ])
+  })
+
+  it("gives invitees the passcode, on their page and in the notice that is not sent yet", async () => {
+    expect(await (await get(`/p/${ids.callLink}`)).text()).toContain("602417")
+    const unsent = await db().outboxMessage.findMany({
+      where: { sentAt: null, kind: "notice", payload: { path: ["eventId"], equals: ids.callEventId } },
+    })
+    expect(unsent.map(({ payload }) => payload.text.includes("602417"))).toEqual([true, true])
+  })
+
+  it("lets the checker approve the version that waits", async () => {
+    const { id: versionId } = await db().planVersion.findFirstOrThrow({
+      where: { eventId: ids.retreatId, number: null },
+    })
+    await actAs("checker")
+    await act("check", { versionId })
+    await actAs(loginName)
+    await act("publish", { versionId, answerBy: null })
+    expect(await db().planVersion.findUnique({ where: { id: versionId } })).toMatchObject({ number: 2 })
+  })
+})
