@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs"
 import path from "node:path"
 import type { Client } from "pg"
 import { enumerated } from "@/lib/kernel/listed"
+import { CONVERSIONS } from "./conversions/list"
 import { reasonOf } from "./log"
 import { connect } from "./postgres/connection"
 import { LauncherError } from "./postgres/launcher-error"
@@ -58,6 +59,7 @@ async function apply(client: Client, name: string): Promise<void> {
   try {
     await client.query("BEGIN")
     await client.query(sql)
+    await CONVERSIONS[name]?.(client)
     await client.query(
       `INSERT INTO _prisma_migrations (id, checksum, migration_name, finished_at, applied_steps_count)
        VALUES ($1, $2, $3, clock_timestamp(), 1)`,

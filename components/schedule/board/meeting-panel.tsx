@@ -7,8 +7,10 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
+import { HIDDEN_LINK } from "@/lib/core/meetings/rules/remote"
 import { BILLINGS } from "@/lib/core/meetings/rules/session-people"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { JOIN_FIELDS } from "@/lib/kernel/joining/details"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { AgendaEditor } from "./agenda-editor"
@@ -58,6 +60,7 @@ export function MeetingPanel({ approval, ...part }: Part & { approval: Approval 
 
 function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
   const t = useTranslations("schedule.meeting")
+  const joining = useTranslations("joining")
   const board = useTranslations("board")
   const billing = useTranslations("meetings.billing")
   const words = useSessionWords(scene)
@@ -67,7 +70,10 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
   const facts: [string, string][] = [
     [t("when"), scene.stampOf(meeting) || t(isHeading ? "heading" : "unscheduled")],
     [t("room"), words.rooms(meeting)],
-    [t("joinUrl"), meeting.joinUrl ?? ""],
+    ...JOIN_FIELDS.map((field): [string, string] => [
+      joining(`fields.${field}`),
+      meeting[field] === HIDDEN_LINK ? joining("hidden") : (meeting[field] ?? ""),
+    ]),
     [t("track"), meeting.track ?? ""],
     [
       t("scope"),

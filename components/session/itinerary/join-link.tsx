@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { joinUrlInput } from "@/lib/core/meetings/schema/join-url"
+import { joinUrlInput } from "@/lib/core/meetings/schema/joining"
 import type { OwnMeeting } from "./meeting-standing"
 
 /** Opens the meeting's link. It sends no referrer, because the address of this page is the reader's secret. */

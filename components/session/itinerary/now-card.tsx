@@ -9,6 +9,7 @@ import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeWords } from "@/lib/session/itineraries/rules/online"
 import { phaseOfEntry } from "@/lib/session/itineraries/rules/own-days"
 import { namesArrival } from "@/lib/session/letters/rules/small-meeting"
+import { JoinCodes } from "./join-codes"
 import { JoinLink } from "./join-link"
 import { LinkedText } from "./linked-text"
 import { MeetingLinks } from "./meeting-links"
@@ -125,6 +126,7 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, agenda = [], ...
       <MeetingLines {...meeting} />
       <MeetingStanding {...meeting} />
       {entry.remote ? <JoinLink {...meeting} className={`${MAIN_BUTTON} no-print mt-2`} /> : null}
+      <JoinCodes {...meeting} />
       {!link || entry.remote || (isLaterDay && !view) ? null : (
         <div className="no-print mt-2 flex gap-2">
           {isLaterDay ? null : (
@@ -167,6 +169,7 @@ export function ChoiceCard({ group, ...meeting }: OwnMeeting & { group: readonly
           {[session.title, session.remote ? words.changes("online") : session.room].filter(Boolean).join(" · ")}
           <WasMarks {...meeting} entry={session} />{" "}
           <JoinLink words={words} entry={session} className="text-blue underline" />
+          <JoinCodes words={words} entry={session} />
         </p>
       ))}
     </section>

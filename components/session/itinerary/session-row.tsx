@@ -6,6 +6,7 @@ import { spanLabel, timeLabel } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeWords } from "@/lib/session/itineraries/rules/online"
 import { phaseOfEntry } from "@/lib/session/itineraries/rules/own-days"
+import { JoinCodes } from "./join-codes"
 import { JoinLink } from "./join-link"
 import { LinkedText } from "./linked-text"
 import { MeetingLinks } from "./meeting-links"
@@ -96,6 +97,7 @@ function Session({ span, ...meeting }: RowContext & { entry: Entry; span?: strin
           ) : null}
         </small>
       ) : null}
+      {phase === "closed" && !byClock ? null : <JoinCodes {...meeting} />}
       {[...new Set([...remarks, ...ownLines])].filter(Boolean).map((text) => (
         <small key={text}>
           <LinkedText text={text} />

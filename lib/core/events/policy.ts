@@ -58,6 +58,13 @@ export function maySeePersonalData(actor: Actor, membership: Membership): boolea
   )
 }
 
+/** The link and passcode of a meeting are for those who enter, check or send them. Invitees read theirs on their own page. */
+export const maySeeJoinDetails = (actor: Actor, membership: Membership): boolean =>
+  mayRunEvent(actor, membership) ||
+  mayEditArea(actor, membership, "meetings") ||
+  mayEditArea(actor, membership, "notices") ||
+  mayCheckVersion(actor, membership, [])
+
 /**
  * What is wrong with a plan in the making is for those who can mend or check it. Door staff go by the plan as it stands, and
  * would be alarmed by what others are working on.

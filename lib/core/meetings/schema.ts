@@ -4,7 +4,8 @@ import type { HoldRefusal } from "@/lib/core/holds/schema"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { FIELDS } from "@/lib/core/people/schema/fields"
 import type { LocalTimeRefusal } from "@/lib/kernel/clock-change"
-import { joinUrlInput } from "./schema/join-url"
+import type { JoinDetails } from "@/lib/kernel/joining/details"
+import { joinInputs } from "./schema/joining"
 import { kindFromWords } from "./schema/kinds"
 
 /** The roles a person can have at a meeting. */
@@ -68,7 +69,7 @@ export type WaitsFor = z.output<typeof waitsFor>
 /**
  * A meeting as the rules see it. Times are minutes since the epoch (UTC), null for a heading or an unscheduled meeting.
  */
-export type MeetingPlan = {
+export type MeetingPlan = Partial<JoinDetails> & {
   id: string
   eventId: string
   parentId: string | null
@@ -81,8 +82,6 @@ export type MeetingPlan = {
   roomId: string | null
   /** Rooms that it takes besides the main one. See `roomIdsOf`. */
   otherRoomIds?: readonly string[]
-  /** Where invitees join online. See `isRemote`. */
-  joinUrl?: string
   layout: string
   description?: string
   track?: string
@@ -171,9 +170,9 @@ const meetingFields = z.object({
     .optional(),
   /** The new people also attend the rest of the event. Otherwise they come only to their own sessions. */
   newPeopleAttend: z.boolean().optional(),
-  // Where one of the next five is left out, the meeting keeps what it has.
+  // Where one of these is left out, the meeting keeps what it has.
   otherRoomIds: z.array(idInput).max(MOST_OTHER_ROOMS).optional(),
-  joinUrl: joinUrlInput.optional(),
+  ...joinInputs,
   description: z.string().trim().max(LONGEST_DESCRIPTION).optional(),
   track: z.string().trim().max(LONGEST_TRACK).optional(),
   freeSeating: z.boolean().optional(),

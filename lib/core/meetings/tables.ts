@@ -27,7 +27,7 @@ import {
 } from "@/lib/kernel/tables/columns"
 import { planTable } from "@/lib/kernel/tables/table"
 import { MOST_OTHER_ROOMS, SCOPE_KINDS, SCOPE_ROLES, waitsFor } from "./schema"
-import { storedJoinUrl } from "./schema/join-url"
+import { storedJoinUrl } from "./schema/joining"
 
 const participationIds = code(z.array(id.schema).max(500).default([]))
 
@@ -44,6 +44,9 @@ export const meetingTables = {
       roomId: perhaps("Room"),
       otherRoomIds: several("Room", MOST_OTHER_ROOMS),
       joinUrl: thisTimeOnly(contact(storedJoinUrl.default(""))),
+      joinNumber: thisTimeOnly(contact()),
+      joinPasscode: thisTimeOnly(contact()),
+      joinDialIn: thisTimeOnly(contact()),
       layout: label(),
       description: prose(),
       track: prose(),

@@ -3,6 +3,7 @@ import type { MailContent } from "@/lib/core/branding/schema/mail"
 import { wordedMail } from "@/lib/core/notices/rules/compose"
 import type { MailPayload } from "@/lib/core/notices/schema"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { filledJoinDetails } from "@/lib/kernel/joining/details"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 /** What a calendar was last sent about one meeting. */
 export type InvitationState = {
@@ -27,7 +28,7 @@ export function nextInvitation(before: InvitationState | undefined, entry: Itine
   const place = [entry.venue, entry.room, ...(entry.remote ? [entry.joinUrl] : [])]
   const timing = fingerprint([entry.startsAt, entry.endsAt, ...place, cancelled].join())
   const words = [entry.title, entry.seat?.seatId, entry.chairText, entry.dress, entry.note]
-  const wording = fingerprint([...words, ...(entry.joinUrl ? [entry.joinUrl] : [])].join())
+  const wording = fingerprint([...words, ...Object.values(filledJoinDetails(entry))].join())
   if (before?.timing === timing && before.wording === wording) return null
   return { cancelled, timing, wording, sequence: before ? before.sequence + Number(before.timing !== timing) : 0 }
 }

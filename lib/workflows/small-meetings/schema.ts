@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { calendarDay, idInput, zonedClockTime } from "@/lib/core/events/schema"
-import { joinUrlInput } from "@/lib/core/meetings/schema/join-url"
+import { frozenJoinDetails, joinInputs } from "@/lib/core/meetings/schema/joining"
 import { roomInput, roomLayout } from "@/lib/core/venues/schema"
 import { occurrenceChoice } from "@/lib/schedule/bookings/schema"
 import { MOST_SERIES_DATES, SERIES_SCOPES } from "@/lib/session/series/schema"
@@ -64,8 +64,8 @@ const meetingForm = whoFields.extend({
   endDay: z.union([z.literal(""), calendarDay]).default(""),
   /** "" for a meeting that is only online. */
   roomId: z.union([z.literal(""), idInput]).default(""),
-  // Where one of the next three is left out, an edit keeps what the meeting has. A new meeting then has assigned seats.
-  joinUrl: joinUrlInput.optional(),
+  // Where a joining detail or one of the next two is left out, an edit keeps what the meeting has. A new meeting then has assigned seats.
+  ...joinInputs,
   /** The keys of those who join by the link although there is a room. */
   onlineIds: z.array(personKey).max(MOST_PEOPLE).optional(),
   assignsSeats: z.boolean().optional(),
@@ -95,7 +95,7 @@ export const typedForm = meetingForm.extend({
   to: z.string().max(20),
   endDay: z.string().max(20),
   roomId: someId,
-  joinUrl: z.string().optional(),
+  ...frozenJoinDetails,
 })
 
 /** `rule`: an RRULE as for bookings, which may also have no end. `choices`: what becomes of single dates. Without a rule it does not repeat. */

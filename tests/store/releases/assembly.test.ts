@@ -1,12 +1,20 @@
+import { readFileSync } from "node:fs"
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest"
 import { loadBackup } from "@/lib/cli/backup-load"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { setOfficeProfile } from "@/lib/kernel/office-profile"
+import { verifyBackup } from "@/lib/platform/backup/file"
 import { clock } from "@/lib/platform/clock"
 import { closeDb, db } from "@/lib/platform/db"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
+import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
+import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
 import { makeDatabase } from "@/tests/support/clone"
 import { forgetDatabase } from "@/tests/support/forget-database"
 import { readCalendar } from "@/tests/support/releases/read-calendar"
-import { accessOf, backupOf, RECORDED_AT, RECORDING, releasesAfter } from "@/tests/support/releases/recorded"
+import { accessOf, backupOf, fileOf, RECORDED_AT, RECORDING, releasesAfter } from "@/tests/support/releases/recorded"
 import { compareWithBackup } from "@/tests/support/releases/stored-rows"
 import { act, actAs, get } from "@/tests/support/releases/visitor"
 import { ask } from "@/tests/support/whole-state"
@@ -94,6 +102,53 @@ describe.each(releasesAfter("36f3aca5a"))("the English demo of %s, with unfinish
       where: { sentAt: null, kind: "notice", payload: { path: ["eventId"], equals: ids.callEventId } },
     })
     expect(unsent.map(({ payload }) => payload.text.includes("602417"))).toEqual([true, true])
+  })
+
+  it("has the joining details in their fields, in the draft and in every published copy", async () => {
+    const call = await db().meeting.findUniqueOrThrow({ where: { id: ids.callId } })
+    expect(call).toMatchObject({
+      note: "Please read the accounts first.",
+      joinNumber: "841 0552 7396",
+      joinPasscode: "602417",
+      joinDialIn: "+12125550101,,84105527396#,,,,*602417# US (New York)",
+    })
+    const dates = await db().meeting.findMany({ where: { title: "Grants panel" } })
+    expect(dates.map(({ note, joinPasscode }) => [note, joinPasscode])).toEqual(
+      Array(3).fill(["Bring the 2026 figures.", "Lm4vK9"]),
+    )
+    const copies = [db().planVersion, db().itinerary, db().noticeRecipient, db().step]
+    const stored = JSON.stringify(await Promise.all(copies.map((table) => table.findMany())), (_, value) =>
+      typeof value === "bigint" ? "" : value,
+    )
+    expect(stored).toContain('"joinPasscode":"771204"')
+    expect(stored).not.toContain("Passcode: ")
+    for (const format of ["xml", "json", "ics"]) {
+      const text = await (await get(`/events/${ids.eventId}/schedule/export/${format}`)).text()
+      expect([text.includes("Bring a budget"), text.includes("771204")]).toEqual([true, false])
+    }
+  })
+
+  it("has no unpublished change and nothing to tell because of them", async () => {
+    const { id, displayName: name, role } = await db().user.findUniqueOrThrow({ where: { loginName } })
+    const organiser = { kind: "user", id, name, role } as const
+    for (const meetingId of [ids.callId, ids.seriesMeetingId]) {
+      const { state } = await noticePageData(organiser, await smallMeetingFor(organiser, meetingId))
+      expect(state).toBe("sent")
+    }
+    const { event } = await eventFor(organiser, ids.eventId)
+    const plans = [await draftPlan(db(), event), (await latestPublished(db(), event.id)).snapshot]
+    const [drafted, published] = plans.map(({ meetings }) => meetings.find(({ id }) => id === ids.grantsId))
+    for (const meeting of [drafted, published])
+      expect(meeting).toMatchObject({ note: "Bring a budget.", joinPasscode: "771204" })
+    const { tables } = await verifyBackup(backupOf(release, "assembly-"))
+    expect(await db().outboxMessage.count()).toBe(tables.find(({ name }) => name === "OutboxMessage").rows)
+  })
+
+  it("has them in their fields when its event file is read", () => {
+    const { value } = parseEventFile(readFileSync(fileOf(release, "assembly-call.json"), "utf8"))
+    const { Meeting, PlanVersion, Itinerary } = value.tables
+    for (const copy of [Meeting[0], PlanVersion[0].snapshot.meetings[0], Itinerary[0].entries[0]])
+      expect(copy).toMatchObject({ note: "Please read the accounts first.", joinPasscode: "602417" })
   })
 
   it("lets the checker approve the version that waits", async () => {

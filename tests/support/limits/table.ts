@@ -20,7 +20,6 @@ import { KEPT_LIMITS } from "@/lib/core/imports/schema/kept"
 import { MOST_ANSWERS } from "@/lib/core/imports/schema/preview"
 import * as programme from "@/lib/core/meetings/rules/exchange/programme"
 import { MOST_ROWS as MOST_IMPORTED } from "@/lib/core/meetings/rules/import/list"
-import { LONGEST_JOIN_URL } from "@/lib/core/meetings/schema/join-url"
 import { HOLIDAY_LIMITS } from "@/lib/core/office/schema"
 import { NAME_LIMIT } from "@/lib/core/people/schema"
 import { KEPT_ROWS_MB } from "@/lib/core/undo-steps/schema/removed"
@@ -45,6 +44,8 @@ import { MINUTES_LIMITS as MINUTES } from "@/lib/follow-up/minutes/schema/text"
 import { NEIGHBOUR_LIMITS as NEIGHBOURS } from "@/lib/integration/neighbours/schema/inputs"
 import { CARD_PIXELS, MOST_SCREENS } from "@/lib/integration/screens/schema"
 import { MOST_TOKENS } from "@/lib/integration/tokens/schema"
+import { JOIN_LIMITS } from "@/lib/kernel/joining/details"
+import { LONGEST_INVITATION } from "@/lib/kernel/joining/invitation"
 import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
 import { MOST_BUS_SEATS, MOST_BUSES } from "@/lib/logistics/buses/schema/inputs"
 import { MOST_CORRECTIONS, MOST_COST_ITEMS, MOST_QUOTAS } from "@/lib/logistics/costs/schema"
@@ -148,7 +149,8 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       size: `${PAPERS.fileMb} MB, and ${PAPERS.eventMb} MB for all of an event; ${PDF_WORK.seconds} s of processor time and ${PDF_WORK.memoryMb} MB to read it or to draw a page`,
       rows: n`${PAPERS.pages} pages; ${PAPERS.papers} papers in an event, each with ${PAPERS.versions} versions and ${PAPERS.copies} copies`,
     },
-    { input: "The link to join a meeting", size: n`${LONGEST_JOIN_URL} characters` },
+    { input: "The link to join a meeting", size: n`${JOIN_LIMITS.joinUrl} characters` },
+    { input: "A pasted invitation to a video meeting", size: n`${LONGEST_INVITATION} characters` },
     {
       input: "The record of a meeting",
       size: n`${MINUTES.characters} characters under one item`,

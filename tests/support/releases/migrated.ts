@@ -54,7 +54,15 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   },
   // The marks have become columns, which tests/store/session/tasks/upgrade.test.ts compares.
   "0132": { "Task.told": null },
+  // A cache key, which is renewed with its snapshot.
+  "0138": { "PlanVersion.snapshotStamp": null },
 }
+
+/** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/assembly.test.ts checks what they become. */
+const REWRITTEN: Readonly<Record<string, RegExp>> = { "0138": /Passcode: / }
+
+export const isRewrittenSince = (schema: string, cell: string): boolean =>
+  Object.entries(REWRITTEN).some(([number, cells]) => number > schema && cells.test(cell))
 
 /** What the migrations after a back-up's schema have changed. Of two entries for one column the earlier counts, so it undoes both. */
 export const migratedSince = (schema: string): Migrated =>

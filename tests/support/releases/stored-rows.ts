@@ -3,7 +3,7 @@ import { Client } from "pg"
 import { to as copyTo } from "pg-copy-streams"
 import { readBackup, type TableInfo, verifyBackup } from "@/lib/platform/backup/file"
 import type { BackupFile } from "@/lib/platform/backup/seal"
-import { type Migrated, migratedSince } from "./migrated"
+import { isRewrittenSince, migratedSince } from "./migrated"
 import { backupOf, releasesAfter } from "./recorded"
 
 /** Instants are written in the zone of the server, which differs from one to the next. */
@@ -17,12 +17,8 @@ const cellsOf = (copied: string): string[][] =>
         .map((cell) => (/^\d{4}-\d\d-\d\d [\d:.]+[+-][\d:]+$/.test(cell) ? new Date(cell).toISOString() : cell)),
     )
 
-async function lostOf(
-  client: Client,
-  { name, columns }: TableInfo,
-  copied: string,
-  migrated: Migrated,
-): Promise<string[]> {
+async function lostOf(client: Client, { name, columns }: TableInfo, copied: string, schema: string): Promise<string[]> {
+  const migrated = migratedSince(schema)
   const kept = columns.filter((column) => migrated[`${name}.${column}`] !== null)
   const values = kept.map((column) => migrated[`${name}.${column}`] ?? `t."${column}"`)
   const now = await text(client.query(copyTo(`COPY (SELECT ${values.join(", ")} FROM "${name}" t) TO STDOUT`))).then(
@@ -32,7 +28,9 @@ async function lostOf(
   if (typeof now === "string") return [`${name}: ${now}`]
   return cellsOf(copied).flatMap((all) => {
     const row = kept.map((column) => all[columns.indexOf(column)])
-    const changed = now.map((other) => kept.filter((_, at) => other[at] !== row[at]))
+    const changed = now.map((other) =>
+      kept.filter((_, at) => other[at] !== row[at] && !isRewrittenSince(schema, row[at])),
+    )
     const [nearest = kept] = changed.sort((a, b) => a.length - b.length)
     return nearest.map((column) => `${name}.${column} was ${row[kept.indexOf(column)]?.slice(0, 200)}`)
   })
@@ -55,9 +53,7 @@ export async function compareWithBackup(
     const lost: string[] = []
     // A restore signs everybody out.
     for (const table of tables.filter(({ name }) => name !== "Session"))
-      lost.push(
-        ...(await lostOf(client, table, Buffer.concat(pieces.get(table.name) ?? []).toString(), migratedSince(schema))),
-      )
+      lost.push(...(await lostOf(client, table, Buffer.concat(pieces.get(table.name) ?? []).toString(), schema)))
     return { tables, lost: [...new Set(lost)] }
   } finally {
     await client.end()

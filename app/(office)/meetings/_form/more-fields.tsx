@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
+import { RemarksField } from "@/components/core/meetings/remarks-field"
 import { PhoneField } from "@/components/core/people-form/phone-field"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
@@ -48,13 +49,7 @@ export function NoticeFields({ form, choices, errors, meetingId, isBooking, isSe
             onChange={({ target }) => change({ agenda: target.value })}
           />
         )}
-        <TextAreaField
-          label={t("note")}
-          hint={t("noteHint")}
-          value={form.note}
-          error={errors.note}
-          onChange={({ target }) => change({ note: target.value })}
-        />
+        <RemarksField label={t("note")} hint={t("noteHint")} value={form} error={errors.note} onChange={change} />
       </div>
       <div className="grid gap-3 sm:grid-cols-2 lg:grid-cols-5">
         <TextField

@@ -4,11 +4,12 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindOfTitle } from "@/lib/core/meetings/schema/kinds"
 import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { type JoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { Placement } from "../board-geometry"
 
 /** The values of a meeting's form. `day` "": unscheduled. `endDay` "": ends on the same day. */
-export type MeetingFields = {
+export type MeetingFields = JoinDetails & {
   code: string
   title: string
   kind: string
@@ -19,7 +20,6 @@ export type MeetingFields = {
   endDay: string
   roomId: string
   otherRoomIds: string[]
-  joinUrl: string
   layout: string
   description: string
   track: string
@@ -51,7 +51,7 @@ export function fieldsOf(
     endDay: spot && day(spot.to) !== day(spot.from) ? day(spot.to) : "",
     roomId: spot?.roomId ?? "",
     otherRoomIds: [...(meeting?.otherRoomIds ?? [])],
-    joinUrl: meeting?.joinUrl ?? "",
+    ...pickJoinDetails(meeting),
     layout: meeting?.layout ?? "",
     description: meeting?.description ?? "",
     track: meeting?.track ?? "",

@@ -2,9 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { useAssembly } from "@/components/core/events/assembly"
+import { RemarksField } from "@/components/core/meetings/remarks-field"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { SelectField, TextField } from "@/components/ui/field"
 import { MoreFields } from "@/components/ui/more-fields"
 import { offeredKinds } from "@/lib/core/meetings/rules/offered-kinds"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -152,13 +153,7 @@ function NoteFields({
         maxLength={200}
         onChange={put("dress")}
       />
-      <TextAreaField
-        className="sm:col-span-6"
-        label={t("note")}
-        value={fields.note}
-        maxLength={2000}
-        onChange={put("note")}
-      />
+      <RemarksField className="sm:col-span-6" label={t("note")} value={fields} maxLength={2000} onChange={form.set} />
     </>
   )
 }

@@ -3,13 +3,13 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import { JoinFields } from "@/components/core/meetings/join-fields"
 import { FindInForm } from "@/components/schedule/room-finder/find-in-form"
 import { NEW_MEETING } from "@/components/schedule/room-finder/new-meeting"
-import { SelectField, TextField } from "@/components/ui/field"
+import { SelectField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { LONGEST_JOIN_URL } from "@/lib/core/meetings/schema/join-url"
 import { impliedEndDay, resolveLocalSpan } from "@/lib/kernel/clock-change"
 import { RoomChoice } from "../room-choice"
 import type { Scene } from "../scene"
@@ -81,16 +81,7 @@ export function PlaceFields({
           onFound={form.set}
         />
       </div>
-      <TextField
-        className="sm:col-span-6"
-        label={t("form.joinUrl")}
-        hint={t("form.joinUrlHint")}
-        inputMode="url"
-        autoComplete="off"
-        value={fields.joinUrl}
-        onChange={put("joinUrl")}
-        error={bad("joinUrl") && t("form.joinUrlBad", { most: LONGEST_JOIN_URL })}
-      />
+      <JoinFields className="sm:col-span-6" value={fields} onChange={form.set} isRefused={Boolean(bad("joinUrl"))} />
     </>
   )
 }

@@ -2,6 +2,7 @@ import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lin
 import { mayEditArea } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { classifyLink } from "@/lib/kernel/joining/links"
 import { itemsOf, listed } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PlanPart } from "../checks"
@@ -21,6 +22,7 @@ export function meetingLines(
     ? `/meetings/${meeting.id}/edit`
     : `/events/${event.id}/schedule?meeting=${meeting.id}`
   const action = mayEditArea(actor, membership, "meetings") ? { label: t("change"), href } : null
+  const isWrongLink = classifyLink(meeting.joinUrl ?? "") === "other"
   const count = meeting.agenda.length
   const { from, to, agenda } = meeting
   const { fixed, open, share } = divideAgendaTime({ from: from ?? 0, to: to ?? 0, agenda })
@@ -41,8 +43,11 @@ export function meetingLines(
       order: 10,
       area: "venue",
       label: t("room"),
-      text: [room && roomTitle(room), meeting.joinUrl && t("online")].filter(Boolean).join(" · ") || t("noRoom"),
-      state: hasPlace(meeting) ? "done" : "open",
+      text:
+        [room && roomTitle(room), meeting.joinUrl && t(isWrongLink ? "wrongLink" : "online")]
+          .filter(Boolean)
+          .join(" · ") || t("noRoom"),
+      state: isWrongLink ? "attention" : hasPlace(meeting) ? "done" : "open",
       action,
     },
     {

@@ -1,3 +1,4 @@
+import { pickJoinDetails } from "@/lib/kernel/joining/details"
 import type { MeetingPlan } from "../schema"
 import type { MeetingChange, MeetingState } from "../schema/step"
 import { pickCall, pickItem } from "./item-calls"
@@ -38,7 +39,7 @@ export const stateOf = (meeting: MeetingPlan): MeetingState => ({
   otherRoomIds: [...(meeting.otherRoomIds ?? [])],
   description: meeting.description ?? "",
   track: meeting.track ?? "",
-  joinUrl: meeting.joinUrl ?? "",
+  ...pickJoinDetails(meeting),
   freeSeating: meeting.freeSeating ?? false,
 })
 

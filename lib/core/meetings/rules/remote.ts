@@ -1,3 +1,4 @@
+import { pickJoinDetails, type SomeJoinDetails } from "@/lib/kernel/joining/details"
 import { isPause, kindRules } from "../schema/kinds"
 
 type Held = { readonly roomId: string | null; readonly joinUrl?: string }
@@ -33,3 +34,11 @@ export function onSiteOf(
   const elsewhere = new Set(people.filter((person) => !isOnSite(meeting, person)).map(({ id }) => id))
   return [...ids].filter((id) => !elsewhere.has(id))
 }
+
+/** Stands for a link that the reader may not see, so that the rules still know that the meeting is online. */
+export const HIDDEN_LINK = "…"
+
+export const hideJoinDetails = <T extends SomeJoinDetails>(meeting: T): T => ({
+  ...meeting,
+  ...pickJoinDetails({ joinUrl: meeting.joinUrl && HIDDEN_LINK }),
+})

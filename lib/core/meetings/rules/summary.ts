@@ -1,5 +1,6 @@
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { hasJoinDetails, pickJoinDetails, type SomeJoinDetails } from "@/lib/kernel/joining/details"
 import { clauses, enumerated } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
@@ -17,8 +18,13 @@ export function timeWords(from: number | null, to: number | null, zone: Zone): s
 export const waitWords = (title: string, { days, minutes }: WaitsFor): string =>
   [title, days > 0 ? `+${days}d` : "", minutes > 0 ? `+${minutes}′` : ""].filter(Boolean).join(" ")
 
-/** Auditors read the log without being invited, so it gets only the host and a mark that tells one link from another. */
-const maskedLink = (joinUrl: string): string => `${new URL(joinUrl).host}/… (${fingerprint(joinUrl).slice(0, 6)})`
+/** Auditors read the log without being invited, so it gets only the link's host, and a mark that changes with the details. */
+export function maskJoinDetails(meeting: SomeJoinDetails): string {
+  const details = pickJoinDetails(meeting)
+  if (!hasJoinDetails(details)) return ""
+  const host = details.joinUrl && `${new URL(details.joinUrl).host}/`
+  return `${host}… (${fingerprint(JSON.stringify(details)).slice(0, 6)})`
+}
 
 export type MeetingSummary = {
   code: string
@@ -59,7 +65,7 @@ export function summaryOf(
     kind,
     time: timeWords(meeting.from, meeting.to, zone),
     room: names.room,
-    joinUrl: meeting.joinUrl ? maskedLink(meeting.joinUrl) : "",
+    joinUrl: maskJoinDetails(meeting),
     parent: names.parent,
     scope,
     chair,

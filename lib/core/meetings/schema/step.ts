@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
+import { frozenJoinDetails } from "./joining"
 
 const text = z.string()
 const minutes = z.number().nullable()
@@ -50,7 +51,7 @@ const stateV1 = z.object({
   otherRoomIds: z.array(text).optional(),
   description: text.optional(),
   track: text.optional(),
-  joinUrl: text.optional(),
+  ...frozenJoinDetails,
   freeSeating: z.boolean().optional(),
 })
 export type MeetingState = z.output<typeof stateV1>

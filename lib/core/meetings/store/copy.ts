@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { pickJoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { writtenMeeting } from "../queries/plan"
@@ -50,7 +51,7 @@ export const copyMeeting = (actor: Actor, input: CopyMeeting): Promise<Outcome<{
         endsAt: asDate(slot.to),
         roomId: input.keepRoom ? source.roomId : null,
         otherRoomIds: input.keepRoom ? [...(source.otherRoomIds ?? [])] : [],
-        joinUrl: source.joinUrl,
+        ...pickJoinDetails(source),
         layout,
         scopeText,
         chairText,

@@ -24,6 +24,7 @@ const columns = (values: ProgrammeValues, made: ReadonlyMap<string, string>, now
   scopeText: values.scopeText,
   chairText: values.chairText,
   note: values.note,
+  ...values.joining,
   cancelledAt: values.cancelled ? now : null,
 })
 

@@ -1,6 +1,7 @@
 import { addSpeakers } from "@/lib/core/people/store/speakers"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { editJoinDetails, type JoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { minuteOfDay } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -22,7 +23,7 @@ export const scopeRows = (items: readonly ScopeItem[]) => items.map((item, posit
 
 /** The checked fields of a form: columns of the row, scope items, minutes. */
 export type Checked = {
-  data: {
+  data: JoinDetails & {
     code: string
     title: string
     kind: string
@@ -31,7 +32,6 @@ export type Checked = {
     endsAt: Date | null
     roomId: string | null
     otherRoomIds: string[]
-    joinUrl: string
     layout: string
     description: string
     track: string
@@ -100,7 +100,7 @@ export async function checkFields(
     endsAt: asDate(to),
     roomId: texts.roomId,
     otherRoomIds: roomIds.slice(1),
-    joinUrl: texts.joinUrl ?? before?.joinUrl ?? "",
+    ...editJoinDetails(before, texts),
     layout: texts.layout,
     description: texts.description ?? before?.description ?? "",
     track: texts.track ?? before?.track ?? "",

@@ -1,6 +1,7 @@
-import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
+import { mayEditArea, mayRunEvent, maySeeJoinDetails } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { hideJoinDetails } from "@/lib/core/meetings/rules/remote"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { perRequest } from "@/lib/platform/per-request"
@@ -51,7 +52,9 @@ export async function findingsFor(actor: Actor, eventId: string, tx?: Tx): Promi
   const { plan, findings } = await judgedFindings(access.event, tx)
   return {
     event: access.event,
-    plan,
+    plan: maySeeJoinDetails(actor, access.membership)
+      ? plan
+      : { ...plan, meetings: plan.meetings.map(hideJoinDetails) },
     findings,
     open: findings.filter((finding) => finding.waived === null).length,
     mayEdit: mayEditArea(actor, access.membership, "meetings"),

@@ -6,6 +6,7 @@ import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import type { Participant } from "@/lib/core/people/schema"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { toMinutes } from "@/lib/kernel/interval"
+import { pickJoinDetails } from "@/lib/kernel/joining/details"
 import type { Tx } from "@/lib/platform/db"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 import { PLAN_KEY, storedPlan } from "./stored-plan"
@@ -36,11 +37,20 @@ export async function asPublished(tx: Tx, plan: PlanSnapshot, given?: EventState
   const drafted = new Map(state.meetings.map((meeting) => [meeting.id, meeting]))
   const minutes = (iso: string | null): number | null => (iso === null ? null : toMinutes(new Date(iso)))
   const meetings = plan.meetings.flatMap((published) => {
-    const { id, parentId, roomId, otherRoomIds = [], joinUrl = "", cancelled, startsAt, endsAt } = published
+    const { id, parentId, roomId, otherRoomIds = [], cancelled, startsAt, endsAt } = published
     const meeting = drafted.get(id)
     const hours = { from: minutes(startsAt), to: minutes(endsAt) }
     return meeting
-      ? { ...meeting, ...hours, parentId, roomId, otherRoomIds, joinUrl, cancelled, scopes: scopesOf(published) }
+      ? {
+          ...meeting,
+          ...hours,
+          parentId,
+          roomId,
+          otherRoomIds,
+          ...pickJoinDetails(published),
+          cancelled,
+          scopes: scopesOf(published),
+        }
       : []
   })
   return { ...state, meetings }

@@ -2,7 +2,7 @@ import { colonOf, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 import { seatWords } from "../rules/change-words"
-import { joinLine } from "../rules/online"
+import { joinText } from "../rules/online"
 import type { EntryWords } from "../templates/calendar"
 
 /** How the entries of calendars speak of seats, of who chairs, and of cancelled meetings. */
@@ -13,7 +13,7 @@ export function entryWords(locale: Locale): EntryWords {
   return {
     openToAll: t("openToAll"),
     online: seats("online"),
-    joinLine: (entry) => joinLine(entry, seats),
+    joinText: (entry) => joinText(entry, seats),
     seat: (seat) => t("seatLine", { seat: seatWords(seat, seats) }),
     chair: (chair) => t("chair", { chair }),
     billed: ({ billing, names }) =>

@@ -1,4 +1,5 @@
 import { roomInVenue } from "@/lib/core/venues/rules/room-title"
+import { hasSameJoinDetails, joinNews } from "@/lib/kernel/joining/details"
 import type { Change, ItineraryEntry, PlanSnapshot, SeatLabel } from "../schema"
 import { itinerariesOf, touchedPeople } from "./itineraries"
 import { speechChanges } from "./speeches"
@@ -15,7 +16,7 @@ const endsLeave = (change: Change): boolean =>
 
 /**
  * The changes for one person, by time: meetings that were added, removed, cancelled, moved or renamed, and changes of
- * room, link, seat, role, dress and note. A cancelled meeting has no other changes. Lines kept only for calendars (`removed`)
+ * room, joining details, seat, role, dress and note. A cancelled meeting has no other changes. Lines kept only for calendars (`removed`)
  * are ignored.
  */
 export function diffItineraries(before: readonly ItineraryEntry[], after: readonly ItineraryEntry[]): Change[] {
@@ -63,10 +64,8 @@ function between(before: ItineraryEntry | undefined, after: ItineraryEntry): Cha
     const online = { ...(after.remote && { remote: true }), ...(before.remote && { wasRemote: true }) }
     changes.push({ code: "room_changed", ...about, room: placeOf(after), before: placeOf(before), ...online })
   }
-  if (before.joinUrl !== after.joinUrl) {
-    const news = !before.joinUrl ? "given" : after.joinUrl ? "changed" : "withdrawn"
-    changes.push({ code: "link_changed", ...about, news })
-  }
+  if (!hasSameJoinDetails(before, after))
+    changes.push({ code: "link_changed", ...about, news: joinNews(before, after) })
   if (before.role !== after.role)
     changes.push({ code: "role_changed", ...about, role: after.role, before: before.role })
   if (!after.remote) changes.push(...seatChange(before.seat, after.seat, about))

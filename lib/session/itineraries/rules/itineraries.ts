@@ -1,5 +1,6 @@
 import { isOnlineOnly, isOnSite, isRemote } from "@/lib/core/meetings/rules/remote"
 import { joinedRoom, roomsKey } from "@/lib/core/meetings/rules/rooms"
+import { filledJoinDetails } from "@/lib/kernel/joining/details"
 import { clauses, withRemark } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
@@ -148,7 +149,7 @@ const lineOf = (meeting: SnapshotMeeting, room: Room | undefined): Omit<Itinerar
   floor: room?.floor ?? "",
   venue: room?.venueName ?? "",
   address: room?.address ?? "",
-  ...(meeting.joinUrl && { joinUrl: meeting.joinUrl }),
+  ...filledJoinDetails(meeting),
   ...(isOnlineOnly(meeting) && { remote: true }),
   chairText: meeting.chairText,
   note: meeting.note,

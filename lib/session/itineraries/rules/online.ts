@@ -1,6 +1,7 @@
 import type { Translator } from "next-intl"
 import { isRemote } from "@/lib/core/meetings/rules/remote"
 import { roomInVenue } from "@/lib/core/venues/rules/room-title"
+import { JOIN_FIELDS, type SomeJoinDetails } from "@/lib/kernel/joining/details"
 import { oncePer } from "@/lib/kernel/recent"
 import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "../schema"
 
@@ -20,6 +21,9 @@ export const placeWords = (
   t: Translator<"changes">,
 ): string => (entry.remote ? t("online") : roomInVenue(entry.venue, entry.room))
 
-/** "Join online: https://…", or "" for a meeting without a link. */
-export const joinLine = ({ joinUrl }: { readonly joinUrl?: string }, t: Translator<"changes">): string =>
-  joinUrl ? t("joinLine", { url: joinUrl }) : ""
+/** "Join online: https://…", "Passcode: …": a line for each joining detail that the meeting has. */
+export const joinLines = (details: SomeJoinDetails, t: Translator<"changes">): string[] =>
+  JOIN_FIELDS.filter((field) => details[field]).map((field) => t(`join.${field}`, { value: details[field] ?? "" }))
+
+/** Those lines as one text, which is empty for a meeting without joining details. */
+export const joinText = (details: SomeJoinDetails, t: Translator<"changes">): string => joinLines(details, t).join("\n")

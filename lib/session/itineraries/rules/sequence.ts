@@ -1,3 +1,4 @@
+import { withoutJoinDetails } from "@/lib/kernel/joining/details"
 import { isSame } from "@/lib/kernel/same"
 import type { Change, ItineraryEntry } from "../schema"
 import { diffItineraries, placeOf } from "./diff"
@@ -30,9 +31,9 @@ export function follow(earlier: EarlierPart | null, fresh: readonly ItineraryEnt
   return { entries, revised, changes: joinedOrLeft(earlier, fresh) ?? changes }
 }
 
-/** Somebody who is no longer invited loses the link. */
-const takenOut = ({ joinUrl: _, ...entry }: ItineraryEntry): ItineraryEntry => ({
-  ...entry,
+/** Somebody who is no longer invited loses the joining details. */
+const takenOut = (entry: ItineraryEntry): ItineraryEntry => ({
+  ...withoutJoinDetails(entry),
   sequence: entry.sequence + (entry.cancelled ? 0 : 1),
   cancelled: true,
   removed: true,

@@ -18,6 +18,7 @@ import { seatName } from "@/lib/core/venues/rules/seat-name"
 import type { HallDescription } from "@/lib/core/venues/schema"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { filledJoinDetails } from "@/lib/kernel/joining/details"
 import { oncePer } from "@/lib/kernel/recent"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 import { liveLists } from "./live-lists"
@@ -122,7 +123,7 @@ function frozen(meeting: MeetingPlan, roster: RosterIndex, presence: Presence): 
     agenda: agenda.map(({ title, minutes, speaker }) => ({ title, minutes, speaker })),
     ...(meeting.externalId ? { externalId: meeting.externalId } : {}),
     ...(meeting.description ? { description: meeting.description } : {}),
-    ...(meeting.joinUrl ? { joinUrl: meeting.joinUrl } : {}),
+    ...filledJoinDetails(meeting),
     ...(meeting.track ? { track: meeting.track } : {}),
     ...(meeting.otherRoomIds?.length ? { otherRoomIds: meeting.otherRoomIds } : {}),
     ...lists,

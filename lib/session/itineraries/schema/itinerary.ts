@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { frozenJoinDetails } from "@/lib/core/meetings/schema/joining"
 import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
 import { frozenFormat } from "@/lib/kernel/frozen"
 
@@ -14,7 +15,7 @@ const entryV1 = z.object({
   floor: z.string(),
   venue: z.string(),
   address: z.string(),
-  joinUrl: z.string().optional(),
+  ...frozenJoinDetails,
   /** The person joins by link. The line then has no room, address or seat. */
   remote: z.boolean().optional(),
   seat: frozenSeatV1.extend({ hallId: z.string() }).nullable(),
@@ -71,7 +72,7 @@ const changeV1 = z.discriminatedUnion("code", [
     remote: z.boolean().optional(),
     wasRemote: z.boolean().optional(),
   }),
-  /** It does not hold the link, which readers take from their present schedule. */
+  /** It does not hold the joining details, which readers take from their present schedule. */
   z.object({ code: z.literal("link_changed"), ...about, news: z.enum(["given", "changed", "withdrawn"]) }),
   z.object({ code: z.literal("seat_given"), ...about, seat: frozenSeatV1 }),
   z.object({ code: z.literal("seat_changed"), ...about, seat: frozenSeatV1, before: frozenSeatV1 }),

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { frozenEventV1 } from "@/lib/core/events/schema/frozen"
 import { kindSinceV2 } from "@/lib/core/meetings/schema/frozen"
+import { frozenJoinDetails } from "@/lib/core/meetings/schema/joining"
 import { frozenGroupV1, frozenPersonV1 } from "@/lib/core/people/schema/frozen"
 import { frozenAwayV1 } from "@/lib/core/presence/schema/frozen"
 import {
@@ -96,7 +97,7 @@ const planV2 = planV1.extend({
           .readonly(),
         description: z.string().optional(),
         track: z.string().optional(),
-        joinUrl: z.string().optional(),
+        ...frozenJoinDetails,
         otherRoomIds: z.array(z.string()).readonly().optional(),
         /** Those of `chair` who are billed as moderators. */
         moderate: participationIds.optional(),

@@ -1,5 +1,6 @@
 import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import { joinParts } from "@/lib/kernel/join-parts"
+import type { SomeJoinDetails } from "@/lib/kernel/joining/details"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import type { Billed } from "../rules/billed"
 import { placeOf } from "../rules/diff"
@@ -10,7 +11,7 @@ type CalendarWords = {
   calendarName: string
   openToAll: string
   online: string
-  joinLine: (entry: Pick<ItineraryEntry, "joinUrl">) => string
+  joinText: (entry: SomeJoinDetails) => string
   seat: (seat: NonNullable<ItineraryEntry["seat"]>) => string
   chair: (chair: string) => string
   billed: (line: Billed) => string
@@ -108,7 +109,7 @@ export const sessionLines = (
 
 const describe = (entry: Detailed<ItineraryEntry>, words: EntryWords): string =>
   [
-    entry.cancelled ? "" : words.joinLine(entry),
+    entry.cancelled ? "" : words.joinText(entry),
     entry.open ? words.openToAll : "",
     entry.seat ? words.seat(entry.seat) : "",
     ...sessionLines(entry, words),

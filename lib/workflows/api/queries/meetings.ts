@@ -1,3 +1,4 @@
+import { maySeeJoinDetails } from "@/lib/core/events/policy"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { otherRoomsOf } from "@/lib/core/meetings/rules/rooms"
@@ -7,6 +8,7 @@ import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Caller } from "@/lib/integration/tokens/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { pickJoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
@@ -62,7 +64,10 @@ export const meetings = collection({
     const rows = await db().meeting.findMany({
       ...slice,
       where: { ...slice.where, eventId, ...inRoom, ...during(period), event: shownEvents(actor) },
-      include: { event: { select: { kind: true } }, agenda: { select: { title: true }, orderBy: { position: "asc" } } },
+      include: {
+        event: { select: { kind: true, members: { where: { userId: actor.id }, select: { areas: true } } } },
+        agenda: { select: { title: true }, orderBy: { position: "asc" } },
+      },
     })
     const stateOf = await meetingStates({ meetingIds: rows.map(({ id }) => id) })
     return rows.map((meeting) => ({
@@ -73,12 +78,12 @@ export const meetings = collection({
         "title",
         "kind",
         "roomId",
-        "joinUrl",
         "note",
         "description",
         "track",
         "revision",
       ]),
+      ...pickJoinDetails(maySeeJoinDetails(actor, meeting.event.members[0] ?? null) ? meeting : null),
       otherRoomIds: otherRoomsOf(meeting),
       small: meeting.event.kind === "meeting",
       startsAt: iso(meeting.startsAt),

@@ -2,7 +2,7 @@ import { z } from "zod"
 import { EVENT_KINDS, idInput } from "@/lib/core/events/schema"
 import { REPLY_STATES } from "@/lib/core/guest-list/schema"
 import { MEETING_PHASES } from "@/lib/core/meeting-state/schema"
-import { joinUrlInput } from "@/lib/core/meetings/schema/join-url"
+import { joinInputs } from "@/lib/core/meetings/schema/joining"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { LONGEST_AGENDA_ITEM, MOST_AGENDA_ITEMS, MOST_PEOPLE } from "@/lib/workflows/small-meetings/schema"
 import { idOf, instant, isoDate, pageOf, period, text, withExternalId, withRevision } from "./common"
@@ -74,7 +74,14 @@ export const meetingRow = z.object({
   endsAt: instant.nullable(),
   roomId: z.string().nullable(),
   otherRoomIds: z.array(z.string()).describe("The rooms that it takes besides the main one."),
-  joinUrl: z.string().describe("Where invitees join online, or empty. Show it to nobody else."),
+  joinUrl: z
+    .string()
+    .describe(
+      "Where invitees join online, or empty. Show it to nobody else. All four joining details are empty unless the token's account organises or checks the meeting.",
+    ),
+  joinNumber: z.string().describe("The meeting number of the video service."),
+  joinPasscode: z.string(),
+  joinDialIn: z.string().describe("One phone number to dial, with its code."),
   agenda: z.array(z.string()),
   note: z.string(),
   description: z.string().describe("What the programme says about it. Plain text."),
@@ -88,9 +95,10 @@ export const meetingFilter = period.extend({ eventId: idInput.optional(), roomId
 const meetingFields = z.strictObject({
   title: text(120).min(1),
   roomId: idOf("a room").nullable().optional().describe("The id of a room. A meeting without one needs a `joinUrl`."),
-  joinUrl: joinUrlInput
-    .optional()
-    .describe("An http or https address at which invitees join online. Empty removes it."),
+  ...joinInputs,
+  joinUrl: joinInputs.joinUrl.describe(
+    "An http or https address at which invitees join online. Empty removes it. Another link drops the joining details that are not sent with it.",
+  ),
   ...times,
   personIds: z.array(idInput).max(MOST_PEOPLE).optional().describe("Who attends (出席), by rank."),
   observerIds: z.array(idInput).max(MOST_PEOPLE).optional().describe("Who sits in (列席)."),

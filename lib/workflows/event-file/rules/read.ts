@@ -17,6 +17,7 @@ import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
 import { FILE_TABLES, type FileTables, TABLE_SCHEMAS, tablesSchema } from "../schema/tables"
 import { COMMAND_LIMITS } from "./bulk"
 import { withFreeSeating } from "./free-seating"
+import { withJoiningDetails } from "./joining-details"
 
 export const rowsIn = (tables: AnyRows, table: string): readonly AnyRow[] => tables[table] ?? []
 
@@ -138,5 +139,7 @@ export function parseEventFile(text: string, limits: JsonLimits = COMMAND_LIMITS
   const wrong = badCharacter ?? repeatedKey(read.data.tables) ?? impossible(read.data.tables)
   return wrong
     ? refuse({ code: "event_file_wrong", at: `tables.${wrong}` })
-    : accept(asNounsReadIt(withFreeSeating(read.data, heading.tables), heading.tables))
+    : accept(
+        asNounsReadIt(withJoiningDetails(withFreeSeating(read.data, heading.tables), heading.tables), heading.tables),
+      )
 }

@@ -7,7 +7,7 @@ import { daysBetween } from "@/lib/kernel/when/days"
 import { dayAndTime, dayLabel, dayOf } from "@/lib/kernel/zoned"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
-import { joinLine, placeWords } from "@/lib/session/itineraries/rules/online"
+import { joinText, placeWords } from "@/lib/session/itineraries/rules/online"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { loadScheduleWords } from "@/lib/workflows/publishing/queries/schedule-words"
 import type { ReminderFields } from "../schema"
@@ -58,7 +58,7 @@ export async function loadReminderWords(
       body: [
         words,
         t(`mail.${topic}.body`, { event: event.title, when, where: where || "none" }),
-        joinLine(next, changes),
+        joinText(next, changes),
       ]
         .filter(Boolean)
         .join("\n\n"),

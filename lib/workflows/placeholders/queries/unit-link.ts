@@ -5,10 +5,10 @@ import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Occasion, occasionFor } from "@/lib/session/unit-receipts/queries/unit-page"
 import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
+import { noticeWording } from "@/lib/workflows/publishing/queries/wording"
 import { meetingNoticeWords } from "@/lib/workflows/publishing/rules/meeting-notice"
 
 /** `occasionFor` with a small meeting's notice as it would read now: a unit is not sent every change, such as another chair. */
@@ -18,7 +18,7 @@ export async function loadCurrentOccasion(...asked: Parameters<typeof occasionFo
   if (notice?.kind !== "PUBLISHED" || !isSmallMeeting(event)) return occasion
   const after = (await latestPublished(db(), event.id))?.snapshot
   if (!after) return occasion
-  const wording = { locale: officeLocale(), t: wordsFor(officeLocale(), "notices") }
+  const wording = noticeWording(officeLocale())
   const words = meetingNoticeWords("invited", { before: null, after }, await noticeSenderOf(db(), event), wording)
   return { ...occasion, notice: { ...notice, ...words } }
 }

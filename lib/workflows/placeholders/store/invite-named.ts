@@ -10,6 +10,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
+import { noticeWording } from "@/lib/workflows/publishing/queries/wording"
 import { datesLine, firstBody, openingOf } from "@/lib/workflows/publishing/rules/first-mail"
 import { meetingNoticeWords } from "@/lib/workflows/publishing/rules/meeting-notice"
 import type { Naming } from "./write-names"
@@ -30,7 +31,7 @@ export async function inviteAtGivenAddresses({ tx, event, now }: Writing, names:
   const closing = await loadClosing(tx, event, locale)
   const wordsOf = (id: string): Pick<MailContent, "body" | "lines" | "closing"> =>
     isSmallMeeting(event)
-      ? { body: meetingNoticeWords("invited", { before: null, after: plan }, sender, { locale, t }, id).body }
+      ? { body: meetingNoticeWords("invited", { before: null, after: plan }, sender, noticeWording(locale), id).body }
       : { body: firstBody(plan, openingOf(plan, now), locale, t), lines: [datesLine(event, locale, t)], closing }
   const subject = t("invitation.invited", { title: event.title })
   const mails = unreached.map(({ id, name }) => ({

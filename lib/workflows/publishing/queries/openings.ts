@@ -29,6 +29,7 @@ import type { Opening, Overview } from "../schema/news"
 import { type FirstLines, firstLinesOf } from "./first-lines"
 import { noticeSenderOf } from "./notice-sender"
 import { loadMailSchedules, type MailSchedules } from "./schedule-words"
+import { noticeWording } from "./wording"
 
 type OwnParts = MailSchedules & {
   readonly firstLines: FirstLines | null
@@ -171,7 +172,7 @@ export async function loadMeetingOpenings(
         wordedAs,
         { before, after: plan },
         { ...sender, later, listsChanges: true },
-        { locale, t },
+        noticeWording(locale),
         readerId,
       )
     const isFirst = occasion === "invited"

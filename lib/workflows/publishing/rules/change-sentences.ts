@@ -7,7 +7,7 @@ import { oncePer } from "@/lib/kernel/recent"
 import { dayOf, shortDay, timeLabel } from "@/lib/kernel/zoned"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { changeWords, seatWords } from "@/lib/session/itineraries/rules/change-words"
-import { isRemoteIn, joinLine } from "@/lib/session/itineraries/rules/online"
+import { isRemoteIn, joinText } from "@/lib/session/itineraries/rules/online"
 import type { Change, PlanSnapshot, SeatLabel, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { NewsLine } from "../schema/news"
 import { placeFor, placeIn, whenWords } from "./meeting-notice"
@@ -172,7 +172,7 @@ export function changeSentences(fact: FactChange, wording: Wording, choosesAgain
   if (seat) rest.push(sentenceOf({ code: "seat_given", meetingId, title: is.title, seat }))
   // The address comes last, so that no punctuation follows it.
   const needsLink = has("link_changed") || has("meeting_added") || (has("room_changed") && isRemoteIn(after, is, id))
-  const link = needsLink ? joinLine(is, wording.changes) : ""
+  const link = needsLink ? joinText(is, wording.changes) : ""
   if (link) rest.push(link)
   const joined = (sentences: string[]): string =>
     sentences.reduce((first, second) => t("changes.both", { first, second }))

@@ -11,7 +11,7 @@ import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { seatWords, speechWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
-import { joinLine } from "@/lib/session/itineraries/rules/online"
+import { joinText } from "@/lib/session/itineraries/rules/online"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { chooseEssentials, comingEntries } from "./essentials"
@@ -95,13 +95,13 @@ function scheduleLines(
     plan.meetings.find(({ id }) => id === meetingId)?.kind === "BREAK" ? 2 : open ? 1 : 0
   const shown = hasLinks && coming.length > MAX_SESSIONS ? chooseEssentials(coming, MAX_SESSIONS, rankOf) : coming
   const namesVenues = new Set(shown.map(({ venue }) => venue).filter(Boolean)).size > 1
-  const sessions = shown.map(({ startsAt, title, venue, room, seat, open, remote, joinUrl }) =>
+  const sessions = shown.map(({ startsAt, title, venue, room, seat, open, remote, ...details }) =>
     [
       dayAndTime(new Date(startsAt), zone, locale),
       open ? t("published.optional", { title }) : title,
       remote ? changes("online") : namesVenues ? placeOf({ venue, room }) : room,
       seat && seatWords(seat, changes),
-      joinLine({ joinUrl }, changes),
+      joinText(details, changes),
     ]
       .filter(Boolean)
       .join(" · "),
@@ -229,7 +229,7 @@ export function ownPartLines(
     // A small meeting's notice has its link in its text, and a brief line may be posted to a group.
     const links = (listsSchedule || isBrief || isSmall ? [] : comingEntries(entries, now))
       .filter(({ remote }) => remote)
-      .map(({ title, joinUrl }) => changes("lineOfMeeting", { title, what: joinLine({ joinUrl }, changes) }))
+      .map((entry) => changes("lineOfMeeting", { title: entry.title, what: joinText(entry, changes) }))
     return [
       ...standsFor,
       ...(listsSchedule ? scheduleLines(schedule, plan, now, { locale, t, changes }, hasLinks) : []),

@@ -15,7 +15,7 @@ import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { publicEntries } from "@/lib/session/itineraries/rules/itineraries"
 import { findMainVenue } from "@/lib/session/itineraries/rules/main-venue"
-import { joinLine } from "@/lib/session/itineraries/rules/online"
+import { joinLines, joinText } from "@/lib/session/itineraries/rules/online"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { chooseEssentials, comingEntries } from "./essentials"
 
@@ -63,7 +63,7 @@ function rowWriter(
     if (parallel.length > 1) {
       const detail = parallel
         .map((session) =>
-          [withRemark(session.title, roomOf(session), locale), joinLine(session, changes)].filter(Boolean).join("\n"),
+          [withRemark(session.title, roomOf(session), locale), joinText(session, changes)].filter(Boolean).join("\n"),
         )
         .join("\n")
       return { time, title: t("mail.parallel"), detail }
@@ -72,7 +72,7 @@ function rowWriter(
     return {
       time,
       title: entry.title,
-      detail: [roomOf(entry), entry.seat && seatWords(entry.seat, changes), joinLine(entry, changes)]
+      detail: [roomOf(entry), entry.seat && seatWords(entry.seat, changes), joinText(entry, changes)]
         .filter(Boolean)
         .join(" · "),
       note:
@@ -156,7 +156,7 @@ export function scheduleWriter(
       const isWhole = first.open || plan.meetings.length === 1
       const lines = first.open
         ? dayLines({ label: "", rows: rowsOf(own).map(wordRow) })
-        : [isWhole ? "" : title, joinLine(first, changes), first.floor, seat, ...remarksOf(first, t)]
+        : [isWhole ? "" : title, joinText(first, changes), first.floor, seat, ...remarksOf(first, t)]
       const text = lines.filter(Boolean).join("\n")
       return {
         uid,
@@ -184,7 +184,7 @@ export function scheduleWriter(
         t("mail.hours", { day, hours }),
         name,
         whereFirst(coming),
-        joinLine(first, changes),
+        ...joinLines(first, changes),
         seat,
         ...remarksOf(first, t),
         description,

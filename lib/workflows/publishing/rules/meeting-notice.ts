@@ -1,5 +1,6 @@
 import type { Translator } from "next-intl"
 import { joinedRoom, roomsKey } from "@/lib/core/meetings/rules/rooms"
+import { hasJoinDetails, hasSameJoinDetails, JOIN_FIELDS } from "@/lib/kernel/joining/details"
 import { listed, numbered, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { isInChina } from "@/lib/kernel/office-profile"
@@ -17,7 +18,7 @@ import {
 } from "@/lib/kernel/zoned"
 import { type PublishedCall, publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
-import { isRemoteIn } from "@/lib/session/itineraries/rules/online"
+import { isRemoteIn, joinLines } from "@/lib/session/itineraries/rules/online"
 import type { Change, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { namesArrival } from "@/lib/session/letters/rules/small-meeting"
 import type { LaterDates } from "@/lib/session/series/schema"
@@ -143,8 +144,8 @@ function changedOpening(
   const was = new Date((findOwnCall(before, readerId) ?? old)?.startsAt ?? from)
   const isMoved = was.getTime() !== from.getTime()
   const isElsewhere = placeKey(before, readerId) !== placeKey(after, readerId)
-  const joinUrl = after.meetings[0]?.joinUrl
-  const inPlace = joinUrl && joinUrl !== old?.joinUrl ? "link" : "other"
+  const [meeting] = after.meetings
+  const inPlace = meeting && hasJoinDetails(meeting) && !hasSameJoinDetails(old, meeting) ? "link" : "other"
   const what = isMoved ? (isElsewhere ? "both" : "time") : isElsewhere ? "place" : inPlace
   const times = { was: whenWords(was, zone, wording), time: whenWords(from, zone, wording, was) }
   return wording.t("meeting.opening.changed", { what, title, place, ...times })
@@ -152,7 +153,7 @@ function changedOpening(
 
 /** Whether a meeting has a new agenda, and nothing else that its notice says has changed. */
 function hasOnlyNewAgenda(was: SnapshotMeeting | undefined, is: SnapshotMeeting): boolean {
-  const rest = ["title", "startsAt", "endsAt", "roomId", "joinUrl", "note", "chair"] as const
+  const rest = ["title", "startsAt", "endsAt", "roomId", ...JOIN_FIELDS, "note", "chair"] as const
   if (!was || is.agenda.length === 0 || isSame(was.agenda, is.agenda)) return false
   return rest.every((key) => isSame(was[key], is[key]))
 }
@@ -165,7 +166,7 @@ export function meetingNoticeWords(
   occasion: NoticeOccasion,
   { before, after }: { readonly before: PlanSnapshot | null; readonly after: PlanSnapshot },
   sender: NoticeSender,
-  wording: Wording,
+  wording: Wording & { readonly changes: Translator<"changes"> },
   /** The one reader, who may join by link, or be invited for some items only and read their own times. */
   readerId = "",
 ): { title: string; body: string } {
@@ -204,7 +205,7 @@ export function meetingNoticeWords(
     }),
     wordedAs === "changed" ? t("published.place", { place }) : "",
     address && !isRemote ? t("meeting.address", { address }) : "",
-    meeting.joinUrl ? t("meeting.join", { url: meeting.joinUrl }) : "",
+    ...joinLines(meeting, wording.changes),
     online.length > 0
       ? t("meeting.online", {
           names: listed(

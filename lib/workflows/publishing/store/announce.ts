@@ -18,6 +18,7 @@ import { newId } from "@/lib/platform/new-id"
 import type { Change } from "@/lib/session/itineraries/schema"
 import { loadNews } from "../queries/news"
 import { noticeSenderOf } from "../queries/notice-sender"
+import { noticeWording } from "../queries/wording"
 import type { VersionStep } from "../rules/addressees"
 import { firstBody, openingOf } from "../rules/first-mail"
 import { withOpening } from "../rules/invitation"
@@ -81,7 +82,7 @@ async function noticesOf({ tx, event, now }: Writing, publishing: Publishing): P
     const isMoved = ids.some((id) => addressees.get(id)?.some(({ code }) => code === "time_changed"))
     return {
       ids,
-      words: (locale) => meetingNoticeWords(occasion, publishing, sender, { locale, t: wordsFor(locale, "notices") }),
+      words: (locale) => meetingNoticeWords(occasion, publishing, sender, noticeWording(locale)),
       wantsAnswer: occasion === "invited" || occasion === "changed",
       urgent: urgent && (occasion !== "away" || isMoved),
     }

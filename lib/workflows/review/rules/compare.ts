@@ -1,5 +1,6 @@
 import { isOnSite } from "@/lib/core/meetings/rules/remote"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
+import { JOIN_FIELDS } from "@/lib/kernel/joining/details"
 import { oncePer } from "@/lib/kernel/recent"
 import { isSame } from "@/lib/kernel/same"
 import { byId } from "@/lib/kernel/tables/rows"
@@ -12,7 +13,7 @@ export type Chart = PlanSnapshot["seating"][number]
 
 /** The fields of a meeting, by the part to which they belong. Its lists of people are compared person by person. */
 export const MEETING_FIELDS = {
-  place: ["parentId", "startsAt", "endsAt", "roomId", "otherRoomIds", "joinUrl", "cancelled"],
+  place: ["parentId", "startsAt", "endsAt", "roomId", "otherRoomIds", ...JOIN_FIELDS, "cancelled"],
   words: ["code", "title", "kind", "note", "dress", "externalId", "description", "track"],
   roles: ["chairText", "agenda", "calls", "moderate"],
   audience: ["scopeText", "open"],

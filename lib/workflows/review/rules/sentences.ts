@@ -4,6 +4,7 @@ import { joinedRoom, roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { minutesOrNull } from "@/lib/kernel/interval"
+import { hasSameJoinDetails, joinNews } from "@/lib/kernel/joining/details"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, shortIsoDay, spanLabel } from "@/lib/kernel/zoned"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
@@ -49,8 +50,8 @@ function ofPlace(pair: PlanPair, id: string, title: string, { t, locale }: Wordi
   if (before.from === after.from && before.to === after.to) {
     const [from = "", to = ""] = [was, is].map((meeting) => t(isOnlineOnly(meeting) ? "parts.online" : "parts.noRoom"))
     if (!isSameRoom) return t("parts.moved", { title, from: before.room || from, to: after.room || to })
-    if (was.joinUrl === is.joinUrl) return t("parts.details", { title })
-    return t("parts.link", { title, news: !was.joinUrl ? "given" : is.joinUrl ? "changed" : "withdrawn" })
+    if (hasSameJoinDetails(was, is)) return t("parts.details", { title })
+    return t("parts.link", { title, news: joinNews(was, is) })
   }
   const old = dayAndSpan(was, pair.is.event.zone, locale)
   const fresh = dayAndSpan(is, pair.is.event.zone, locale)

@@ -2,6 +2,7 @@ import { isRestricted } from "@/lib/core/events/queries/sharing"
 import { eventSettings } from "@/lib/core/events/schema"
 import { pickCall, pickItem } from "@/lib/core/meetings/rules/item-calls"
 import { toMinutes } from "@/lib/kernel/interval"
+import { filledJoinDetails } from "@/lib/kernel/joining/details"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
@@ -36,7 +37,7 @@ export async function loadMeetingCopy(tx: Tx, meetingId: string): Promise<Meetin
   return {
     ...pick(meeting, ["title", "roomId", "note"]),
     ...pick(eventSettings.parse(settings), ["contactName", "contactPhone"]),
-    ...(meeting.joinUrl && { joinUrl: meeting.joinUrl }),
+    ...filledJoinDetails(meeting),
     ...(onlineIds.length > 0 && { onlineIds }),
     cancelled: meeting.cancelledAt !== null,
     from: meeting.startsAt && toMinutes(meeting.startsAt),

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util"
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
-import { authorsOf, mayCheckVersion, maySeePersonalData } from "@/lib/core/events/policy"
-import { isRemote } from "@/lib/core/meetings/rules/remote"
+import { authorsOf, mayCheckVersion, maySeeJoinDetails, maySeePersonalData } from "@/lib/core/events/policy"
+import { hideJoinDetails, isRemote } from "@/lib/core/meetings/rules/remote"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { loadNamedIds } from "@/lib/core/people/queries/placeholders"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
@@ -10,7 +10,6 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { frozenPlan, latestPublished, type VersionHead, versionHeads } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
@@ -19,6 +18,7 @@ import { loadToldIds, stepOf } from "@/lib/workflows/publishing/queries/addresse
 import { loadAttachmentLines } from "@/lib/workflows/publishing/queries/attachment-lines"
 import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
+import { noticeWording } from "@/lib/workflows/publishing/queries/wording"
 import {
   meetingNoticeWords,
   NOTICE_OCCASIONS,
@@ -142,13 +142,16 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
   const authorId = step?.authorId ?? (isChecking ? proposal.authorId : actor.id)
   const addressees = await loadToldIds(reading, version, [authorId])
   const occasions = occasionsOf(before, after, version.changes)
-  const wording = { locale: officeLocale(), t: wordsFor(officeLocale(), "notices") }
+  const wording = noticeWording(officeLocale())
   // The later dates are worded as they now stand, which a notice that has been sent may not have said.
   const isBehind = sentAt !== null && (await hasSeriesChangedSince(db(), event.id, sentAt))
   const laterOf = isBehind ? undefined : await loadSeriesLines(db(), event)
   const where = { eventId: event.id, kind: "PUBLISHED" as const, versionId: step?.versionId }
   const issued = step?.versionId ? await db().notice.findFirst({ where, select: { id: true } }) : null
   const fileLines = issued ? await loadAttachmentLines(db(), event.id, issued.id) : sender.fileLines
+  const forReader = (plan: PlanSnapshot): PlanSnapshot =>
+    maySeeJoinDetails(actor, membership) ? plan : { ...plan, meetings: plan.meetings.map(hideJoinDetails) }
+  const worded = { before: version.before && forReader(version.before), after: forReader(version.after) }
   const texts = NOTICE_OCCASIONS.map((occasion): NoticeText => {
     const people = after.people
       .filter(({ id }) => addressees.has(id) && occasions.get(id) === occasion)
@@ -156,13 +159,14 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
     const later = laterOf?.(officeLocale(), people.find(({ forUnit }) => !forUnit)?.personId)
     return {
       occasion,
-      ...meetingNoticeWords(occasion, version, { ...sender, later, fileLines }, wording),
+      ...meetingNoticeWords(occasion, worded, { ...sender, later, fileLines }, wording),
       names: people.map(({ name }) => name),
     }
   })
   const hasNews = isChanged && (await differsFromSent(db(), event, last.snapshot, current, differsBeyondLeave))
   const isCurrent = last && !meeting.cancelledAt && !hasNews
-  const whole = isCurrent && meetingNoticeWords("invited", { before: null, after: last.snapshot }, sender, wording)
+  const whole =
+    isCurrent && meetingNoticeWords("invited", { before: null, after: forReader(last.snapshot) }, sender, wording)
   const { attend = [], away = [] } = current.meetings[0] ?? {}
   const placed = new Set([...(current.seating[0]?.seats ?? []), ...away].map(({ participationId }) => participationId))
   return {

@@ -11,6 +11,7 @@ import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
 import type { UserActor } from "@/lib/kernel/actor"
 import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { pickJoinDetails } from "@/lib/kernel/joining/details"
 import { isInChina, officeProfile } from "@/lib/kernel/office-profile"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
@@ -98,7 +99,7 @@ export async function formOfMeeting(
     ...(meeting.startsAt && meeting.endsAt ? timesOf(meeting.startsAt, meeting.endsAt, event.zone) : {}),
     title: meeting.title,
     roomId: meeting.roomId ?? "",
-    joinUrl: meeting.joinUrl,
+    ...pickJoinDetails(meeting),
     onlineIds: listed.filter(({ attendsOnline }) => attendsOnline).map(({ personId }) => personId),
     assignsSeats: await assignsSeats(tx, meeting),
     bodyId: members.length > 0 && bodyId ? bodyId : "",

@@ -1,4 +1,5 @@
 import { ordinalOf, withOrdinal } from "@/lib/core/events/rules/series"
+import { hasSameJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
 import { isSame } from "@/lib/kernel/same"
 import type { MeetingForm } from "../schema"
 
@@ -9,7 +10,7 @@ export type FormEdit = {
   readonly units: ReadonlyMap<string, string>
 }
 
-const CARRIED = ["note", "joinUrl", "contactName", "contactPhone", "restricted", "assignsSeats"] as const
+const CARRIED = ["note", "contactName", "contactPhone", "restricted", "assignsSeats"] as const
 
 const changedOf = <T extends object>(before: T, after: T, names: readonly (keyof T)[]): Partial<T> =>
   Object.fromEntries(
@@ -41,6 +42,8 @@ export function carryEdit(own: MeetingForm, { before, after, units }: FormEdit):
   return {
     ...own,
     ...changedOf(before, after, CARRIED),
+    // A passcode is of no use with another date's link.
+    ...(hasSameJoinDetails(before, after) ? {} : pickJoinDetails(after)),
     title: before.title === after.title ? own.title : number ? withOrdinal(after.title, number) : after.title,
     chair: before.chair === after.chair ? own.chair : after.chair,
     owners: { ...own.owners, ...changedOf(before.owners, after.owners, ["NOTICE", "MATERIALS", "NAME_CARDS"]) },

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { frozenJoinDetails } from "@/lib/core/meetings/schema/joining"
 import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
 
 const chartV1 = z.object({
@@ -17,7 +18,7 @@ const stateV1 = z.object({
   from: z.number().nullable(),
   to: z.number().nullable(),
   roomId: z.string().nullable(),
-  joinUrl: z.string().optional(),
+  ...frozenJoinDetails,
   /** Person ids. */
   onlineIds: z.array(z.string()).optional(),
   note: z.string(),

@@ -2,6 +2,7 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { setAgendaAndCalls } from "@/lib/core/meetings/store/agenda"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { pickJoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
@@ -27,7 +28,7 @@ function formFor({ current, wanted }: Copies, zone: Zone): object {
   return {
     ...pick(wanted, ["title", "note", "contactName", "contactPhone"]),
     roomId: wanted.roomId ?? "",
-    joinUrl: wanted.joinUrl ?? "",
+    ...pickJoinDetails(wanted),
     onlineIds: wanted.onlineIds ?? [],
     assignsSeats: wanted.chart !== null,
     ...(from !== null && to !== null && timesOf(fromMinutes(from), fromMinutes(to), zone)),

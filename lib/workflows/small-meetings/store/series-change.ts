@@ -5,6 +5,7 @@ import { cacheSettings } from "@/lib/core/office/queries/settings"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
+import { editJoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
@@ -117,7 +118,7 @@ async function writeEdited(
   const stored = await formOfMeeting(actor, changed.value, tx)
   const after = {
     ...stored,
-    joinUrl: input.joinUrl ?? stored.joinUrl,
+    ...editJoinDetails(stored, input),
     assignsSeats: input.assignsSeats ?? before.assignsSeats,
   }
   const units = new Map([...places, ...(await loadPlaces())].map(({ personId, forUnit }) => [personId, forUnit]))

@@ -13,6 +13,7 @@ import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
 import type { Booking, Meeting } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import { editJoinDetails } from "@/lib/kernel/joining/details"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -108,7 +109,7 @@ async function meetingFields(
         where: { meetingId: before.id, kind: "PERSON", role: { notIn: ["CHAIR", "ATTEND"] } },
       })
     : []
-  const { title, day, from, to, endDay, roomId, note, joinUrl } = form
+  const { title, day, from, to, endDay, roomId, note } = form
   const { code = "", dress = "" } = before ?? {}
   const { layout = "", equipment = [] } = before ?? booking ?? {}
   const kept = { code, dress, equipment, layout: (before ?? booking)?.roomId === roomId ? layout : "" }
@@ -124,7 +125,7 @@ async function meetingFields(
     to,
     endDay,
     roomId: roomId || null,
-    joinUrl,
+    ...editJoinDetails(before, form),
     freeSeating: !hasSeats,
     note,
     scopeText,

@@ -92,3 +92,23 @@ test("a session whose speakers an earlier release stored as chairs, and its desc
   expect((await meetingPlansOf(eventId))[0].keptColumns).toBeUndefined()
   expect(await counts(file)).toMatchObject({ update: 0, unchanged: 1 })
 })
+
+test("an invitation in a calendar entry becomes the joining details, which a later file changes unless they were edited", async () => {
+  const withInvitation = (passcode: string) =>
+    fileOf(
+      "outlook.ics",
+      "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nDTSTART:20270112T010000Z\nDTEND:20270112T020000Z\nSUMMARY:Old maps",
+      "LOCATION:第一会议室",
+      `DESCRIPTION:One\\nJoin now<https://zoom.us/j/84105527396>\\nMeeting ID: 841 0552 7396\\nPasscode: ${passcode}`,
+      "END:VEVENT\nEND:VCALENDAR",
+    )
+  const { eventId, take, sessions, counts } = await stage()
+  await take(withInvitation("602417"))
+  const details = { joinUrl: "https://zoom.us/j/84105527396", joinNumber: "841 0552 7396", description: "One" }
+  expect(await sessions()).toMatchObject([{ ...details, joinPasscode: "602417" }])
+  expect(await counts(withInvitation("602417"))).toMatchObject({ update: 0, unchanged: 1 })
+  await take(withInvitation("111111"))
+  expect(await sessions()).toMatchObject([{ ...details, joinPasscode: "111111" }])
+  await db().meeting.updateMany({ where: { eventId }, data: { joinPasscode: "222222" } })
+  expect(await counts(withInvitation("111111"))).toMatchObject({ update: 0, unchanged: 1 })
+})

@@ -37,7 +37,10 @@ const RUNS: readonly Reader[] = ["administrator"]
 export const SECRETS = {
   name: { text: "赵四", for: ["administrator", "seatClerk", "checker", "door", "worker", "otherDeputy"] },
   task: { text: "更换备用电池", for: ["administrator", "seatClerk", "checker", "worker"] },
-  joinUrl: { text: "meet.example.cn/j/debate", for: ["administrator", "seatClerk", "checker", "door"] },
+  joinUrl: { text: "meet.example.cn/j/debate", for: ["administrator", "checker"] },
+  joinNumber: { text: "582-316-907", for: ["administrator", "checker"] },
+  joinPasscode: { text: "Hq7tR2x", for: ["administrator", "checker"] },
+  joinDialIn: { text: "+86 755 5550 0142", for: ["administrator", "checker"] },
   phone: { text: "13712349876", for: RUNS },
   email: { text: "zhaosi@home.example", for: RUNS },
   remark: { text: "自带胰岛素", for: RUNS },
@@ -70,7 +73,15 @@ export const standsIn = (text: string, secret: string): boolean =>
 /** A published session in which all of SECRETS stand, with one of each reader. */
 export async function eventWithSecrets() {
   const { session, idOf, asked, confirm } = await lateDesk(({ debate }) =>
-    db().meeting.update({ where: { id: debate }, data: { joinUrl: `https://${SECRETS.joinUrl.text}` } }),
+    db().meeting.update({
+      where: { id: debate },
+      data: {
+        joinUrl: `https://${SECRETS.joinUrl.text}`,
+        joinNumber: SECRETS.joinNumber.text,
+        joinPasscode: SECRETS.joinPasscode.text,
+        joinDialIn: SECRETS.joinDialIn.text,
+      },
+    }),
   )
   const { eventId, organiser, opening: meetingId } = session
   const participationId = idOf("赵四")

@@ -43,7 +43,7 @@ test("a hybrid meeting sends its remote member to the link, and the others to th
   expect(remote).toContain(`线上 ${LINK}`)
   expect(remote).not.toMatch(new RegExp(`${room}|您的座位|提前`))
   const onSite = await waitingFor("高峰")
-  expect(onSite).toContain(`${room}召开，参会链接以本通知为准`)
+  expect(onSite).toContain(`${room}召开，线上参会方式以本通知为准`)
   expect(onSite).toContain("线上参会：丁一")
   expect(await sent.deliver()).toEqual(EVERYBODY)
 

@@ -1,10 +1,9 @@
 import type { Participant } from "@/lib/core/people/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
-import { fromMinutes } from "@/lib/kernel/interval"
+import type { JoinDetails } from "@/lib/kernel/joining/details"
 import { enumerated } from "@/lib/kernel/listed"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
-import { dayOf } from "@/lib/kernel/zoned"
-import { LONGEST_DESCRIPTION, LONGEST_TRACK, type MeetingPlan, type ScopeItem } from "../../schema"
+import type { MeetingPlan, ScopeItem } from "../../schema"
 import { type KindNames, kindFromWords, usualWord } from "../../schema/kinds"
 import { itemsIn, namesText } from "../import/billed"
 import { type ImportedMeeting, partsByHand, partsOf, type Told } from "../import/by-hand"
@@ -13,12 +12,14 @@ import type { FieldChange } from "../import/schema"
 import { roomIdsOf } from "../rooms"
 import { indexRoster, type RosterIndex } from "../roster-index"
 import type { ScopeRoster } from "../scope"
-import { timeWords } from "../summary"
+import { maskJoinDetails, timeWords } from "../summary"
 import { splitBilledLines, withBilledPeople } from "./billed-lines"
+import { takeInvitation } from "./invitation"
 import { matchPeople, type NameIndex, nameIndex, namesInRoster, ROLES_OF, singleNames } from "./match-people"
 import { type AskedRoom, matchedRoomId, matchedRoomTitle, matchRooms, type RoomMatch } from "./match-rooms"
 import { ownFeed } from "./own-feed"
 import { type Programme, type ProgrammeMeeting, roomNamesOf } from "./programme"
+import { LIMITS, problemsOf } from "./programme-problems"
 import { isOwnText } from "./write/own-text"
 
 export type ProgrammeContext = {
@@ -51,6 +52,8 @@ export type ProgrammeValues = {
   scopeText: string
   chairText: string
   note: string
+  /** Only if the file has an invitation to a video meeting, which then is not in the description. */
+  joining?: JoinDetails
   cancelled: boolean
 }
 
@@ -73,15 +76,6 @@ export type ProgrammePlan = {
   /** Titles of meetings that were imported from such a file before and are missing now. They stay. */
   notInFile: string[]
 }
-
-const LIMITS = {
-  title: 200,
-  kind: 40,
-  note: 2000,
-  words: 500,
-  track: LONGEST_TRACK,
-  description: LONGEST_DESCRIPTION,
-} as const
 
 type Input = ProgrammeContext & {
   programme: Programme
@@ -174,6 +168,7 @@ function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Input): F
     ["track", found.track ?? "", values.track],
     ["description", found.description ?? "", values.description],
     ["note", found.note, values.note],
+    ["joinUrl", maskJoinDetails(found), maskJoinDetails(values.joining ?? found)],
     ["cancelled", String(found.cancelled), String(values.cancelled)],
   ]
   const changes = pairs.filter(([, from, to]) => from !== to).map(([field, from, to]) => ({ field, from, to }))
@@ -182,21 +177,6 @@ function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Input): F
     return [...changes, { field: "speaker", from: speakers(found), to: speakers(values) }]
   changes.push({ field: "people", from: scopeWords(found.scopes, roster), to: scopeWords(values.scopes, roster) })
   return changes
-}
-
-function problemsOf(incoming: ProgrammeMeeting, people: ReturnType<typeof valuesOf>["people"], input: Input) {
-  const { event } = input
-  const problems: CellProblem[] = []
-  const warn = (field: string, code: string, data: CellProblem["data"] = {}): void => {
-    problems.push({ field, code, severity: "warning", data })
-  }
-  const day = dayOf(fromMinutes(incoming.from), event.zone)
-  if (day < event.startsOn || day > event.endsOn) warn("day", "outside_event", { day })
-  for (const field of ["title", "track", "description", "note"] as const)
-    if (incoming[field].length > LIMITS[field]) warn(field, "text_shortened", { limit: LIMITS[field] })
-  if (people.unknown.length > 0) warn("scope", "people_as_words", { words: { list: people.unknown } })
-  for (const { name, count } of people.ambiguous) warn("scope", "scope_ambiguous", { name, count })
-  return problems
 }
 
 const roomAt = (roomId: string | null): RoomMatch => (roomId === null ? { kind: "none" } : { kind: "room", roomId })
@@ -261,14 +241,16 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     const match = byExternal.get(incoming.id) ?? byId.get(incoming.id)
     const found = match && !used.has(match.id) ? match : undefined
     if (found) used.add(found.id)
-    const { values: read, people } = valuesOf(incoming, found, index, input)
+    const { joining, mark, ...texts } = takeInvitation(incoming, found, found && input.imported?.get(found.id))
+    const { values: plain, people } = valuesOf({ ...incoming, ...texts }, found, index, input)
+    const read = { ...plain, joining }
     const values = found ? keepByHand(read, found, index, input) : read
     // A programme has no agenda, so the one in the plan must not count as imported.
     const { agenda: _, ...parts } = partsOf(
-      toldOf({ ...read, note: incoming.note.slice(0, LIMITS.note) }, found),
+      toldOf({ ...read, note: texts.note.slice(0, LIMITS.note) }, found),
       namesInRoster(input.roster),
     )
-    const problems = problemsOf(incoming, people, input)
+    const problems = problemsOf({ ...incoming, ...texts }, people, input.event)
     const changes = found ? changesOf(found, values, input) : []
     const undecided = [values.room, ...values.otherRooms].some(({ kind }) => kind === "undecided")
     const action = undecided
@@ -280,7 +262,15 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
         : values.cancelled
           ? "skip"
           : "create"
-    return { said: incoming, meetingId: found?.id ?? null, action, values, changes, told: parts, problems }
+    return {
+      said: incoming,
+      meetingId: found?.id ?? null,
+      action,
+      values,
+      changes,
+      told: { ...parts, ...mark },
+      problems,
+    }
   })
   const counts = { create: 0, update: 0, unchanged: 0, skip: 0, error: 0 }
   for (const { action } of items) counts[action] += 1

@@ -1,4 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
+import { withoutJoinDetails } from "@/lib/kernel/joining/details"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { entriesFormat } from "../../schema/itinerary"
@@ -29,9 +30,8 @@ export async function unitFeed(linkId: string, unit: string, eventIds: readonly 
     )
     return rows.slice(0, 1).map(({ event, number, publishedAt }) => {
       const entries = [...once.values()].map((entry) => ({
-        ...entry,
+        ...withoutJoinDetails(entry),
         seat: null,
-        joinUrl: undefined,
         away: undefined,
         sequence: number,
       }))

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
+import { editJoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { readInput } from "@/lib/platform/input"
 import { type SmallMeeting, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -54,6 +55,7 @@ async function correct(
     ...form,
     revision,
     ...change,
+    ...editJoinDetails(form, change),
     ...(from && to ? formTimes(from, to, found.event.zone) : {}),
     roomId: change.roomId === undefined ? form.roomId : (change.roomId ?? ""),
     // A room that the API gives to an online meeting comes with seats, as it does for a new one.

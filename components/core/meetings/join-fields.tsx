@@ -1,0 +1,117 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { type ClipboardEvent, type ReactElement, useEffect, useRef, useState } from "react"
+import { Button } from "@/components/ui/button"
+import { classNames } from "@/components/ui/class-names"
+import { TextField } from "@/components/ui/field"
+import {
+  filledJoinDetails,
+  hasJoinDetails,
+  JOIN_FIELDS,
+  JOIN_LIMITS,
+  type JoinDetails,
+  type JoinField,
+  pickJoinDetails,
+  type SomeJoinDetails,
+} from "@/lib/kernel/joining/details"
+import { type Invitation, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
+import { classifyLink } from "@/lib/kernel/joining/links"
+
+const MOST_CHOICES = 10
+
+type Props = {
+  value: SomeJoinDetails
+  onChange: (details: Partial<JoinDetails>) => void
+  /** In place of the usual one under the link. */
+  hint?: string
+  /** The server has refused the link. */
+  isRefused: boolean
+  className?: string
+}
+
+/** The pasted text with the addresses of its links, which a copy from a mail has only in its HTML. */
+function readClipboard({ clipboardData }: ClipboardEvent): string {
+  const html = new DOMParser().parseFromString(clipboardData.getData("text/html"), "text/html")
+  const links = [...html.querySelectorAll("a[href^='http']")].map((link) => link.getAttribute("href"))
+  return [clipboardData.getData("text"), ...links].join("\n")
+}
+
+/** The link to join a meeting and, once it has one, its number, passcode and dial-in line. A pasted invitation fills them all. */
+export function JoinFields({ value, onChange, hint, isRefused, className }: Props): ReactElement {
+  const t = useTranslations("joining")
+  const details = pickJoinDetails(value)
+  const [pasted, setPasted] = useState<Invitation | "tooLong" | null>(null)
+  // The field may have been emptied before another link is pasted.
+  const lastLink = useRef("")
+  useEffect(() => {
+    if (details.joinUrl) lastLink.current = details.joinUrl
+  }, [details.joinUrl])
+
+  const takeInvitation = (event: ClipboardEvent): void => {
+    const text = readClipboard(event)
+    const invitation = text.length > LONGEST_INVITATION ? "tooLong" : readInvitation(text)
+    const isPlain = !/\s/.test(event.clipboardData.getData("text").trim())
+    // A part of a link, or one that is known not to open a meeting, is pasted as it is.
+    if (isPlain && (invitation === "tooLong" || !invitation.details.joinUrl)) {
+      setPasted(null)
+      return
+    }
+    event.preventDefault()
+    setPasted(invitation)
+    if (invitation === "tooLong" || !(hasJoinDetails(invitation.details) || invitation.choices.length > 0)) return
+    const keepsCodes = isPlain && [invitation.details.joinUrl, ""].includes(lastLink.current)
+    onChange(keepsCodes ? filledJoinDetails(invitation.details) : invitation.details)
+  }
+  const read = pasted === "tooLong" ? null : pasted
+  const taken = JOIN_FIELDS.filter((field) => read?.details[field] && read.details[field] === details[field])
+  const choices = details.joinUrl ? [] : (read?.choices ?? [])
+  const findError = (): string | undefined => {
+    if (pasted === "tooLong") return t("tooLong", { most: LONGEST_INVITATION })
+    if (classifyLink(details.joinUrl) === "other") return t("notForJoining")
+    if (read && !read.details.joinUrl && choices.length === 0 && !details.joinUrl) return t("noLink")
+    return isRefused ? t("badLink", { most: JOIN_LIMITS.joinUrl }) : undefined
+  }
+  const bind = (field: JoinField) => ({
+    label: t(`fields.${field}`),
+    autoComplete: "off",
+    spellCheck: false,
+    maxLength: JOIN_LIMITS[field],
+    value: details[field],
+    onChange: ({ target }: { target: { value: string } }) => onChange({ [field]: target.value }),
+  })
+  return (
+    <div className={classNames("grid gap-3 sm:grid-cols-2", className)}>
+      <TextField
+        {...bind("joinUrl")}
+        className="sm:col-span-2"
+        hint={hint ?? t("hint")}
+        inputMode="url"
+        error={findError()}
+        onPaste={takeInvitation}
+      />
+      {choices.length > 0 ? (
+        <fieldset className="m-0 grid min-w-0 gap-1 border-0 p-0 sm:col-span-2">
+          <legend className="mb-1 p-0 text-sm">{t("choose")}</legend>
+          {choices.slice(0, MOST_CHOICES).map((joinUrl) => (
+            <Button key={joinUrl} type="button" className="min-w-0 justify-start" onClick={() => onChange({ joinUrl })}>
+              <span className="truncate">{joinUrl}</span>
+            </Button>
+          ))}
+        </fieldset>
+      ) : null}
+      {hasJoinDetails(details) || lastLink.current ? (
+        <>
+          <TextField {...bind("joinNumber")} />
+          <TextField {...bind("joinPasscode")} />
+          <TextField {...bind("joinDialIn")} className="sm:col-span-2" />
+        </>
+      ) : null}
+      <p role="status" className="m-0 text-pine text-sm empty:hidden sm:col-span-2">
+        {taken.some((field) => field !== "joinUrl")
+          ? t("taken", { fields: taken.map((field) => t(`fields.${field}`)).join(" · ") })
+          : null}
+      </p>
+    </div>
+  )
+}

@@ -1,0 +1,90 @@
+import { JOIN_LIMITS, type JoinDetails } from "./details"
+import { withoutLinks } from "./links"
+
+/** `phoneCode` is typed after dialling, and ends with #. */
+type Kind = "number" | "passcode" | "phoneCode" | "phone"
+/** A phrase that gives a joining detail, with the index of its line. */
+export type Code = { readonly kind: Kind; readonly value: string; readonly phrase: string; readonly line: number }
+
+/** No service writes a longer line, and the patterns below are not linear in it. */
+const LONGEST_PHRASE = 300
+
+const NUMBER_LABEL = /\bID\b|(?:meeting|webinar) (?:number|no\b)|access code|会议(?:号|号码|编号)?$|入会号/i
+const PASSCODE_WORDS = `(?:numeric )?(?:(?:meeting|webinar|event) )?pass(?:code|word)|(?:会议|入会|参会)?(?:密码|口令)`
+const PASSCODE = new RegExp(
+  String.raw`^(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
+  "iu",
+)
+const NUMBER = /^([^\d+]{1,40}?)[:： ]*(\d[\d -]{7,18}\d)\.?$/u
+const LABELLED_WORD = /^[^\d:：]{1,30}[:：] ?([!-~]{4,64})$/u
+const PHONE_CODE = /^[^\d+]{1,40}\d[\d ]{3,20}#$/u
+/** An international number, or a national one that dials a code after commas. A label or its country may come first. */
+const PHONE = /^(?:[^\d+:：]{1,30}[:：] ?)?((?:\([A-Z]{2}\) ?)?(?:\+\d[\d ().-]{6}|[\d ().-]{7,20},,\d).*)$/u
+/** Chinese punctuation, and the place between a meeting number and a passcode on one line. */
+const PHRASE_END = new RegExp(String.raw`[，。；]|(?<=\d)[,;/]? (?=${PASSCODE_WORDS})`, "iu")
+
+export const digitsOf = (text: string): string => text.replace(/\D/g, "")
+
+/** The phrases of a line, without links, bullets and invisible marks. */
+export const splitPhrases = (line: string): string[] =>
+  withoutLinks(line.replace(/<(?:tel|sip|mailto):[^<>]{0,200}>|\p{Cf}/gu, ""))
+    .replace(/<>/g, "")
+    .replace(/\s+/gu, " ")
+    .split(PHRASE_END)
+    .map((phrase) => phrase.trim().replace(/^[•·*-] ?/u, ""))
+    .filter((phrase) => phrase !== "")
+
+/** Under a label in another language, a meeting number is known from the link, and a passcode by following it. */
+function classify(phrase: string, link: string, previous: Kind | undefined): Pick<Code, "kind" | "value"> | null {
+  if (phrase.length > LONGEST_PHRASE) return null
+  const [, phone] = PHONE.exec(phrase) ?? []
+  if (phone) return { kind: "phone", value: phone }
+  const [, passcode] = PASSCODE.exec(phrase) ?? []
+  if (passcode) return { kind: "passcode", value: passcode }
+  if (PHONE_CODE.test(phrase)) return { kind: "phoneCode", value: phrase }
+  const [, label = "", number] = NUMBER.exec(phrase) ?? []
+  if (number && (NUMBER_LABEL.test(label) || link.includes(digitsOf(number)))) return { kind: "number", value: number }
+  const [, word] = LABELLED_WORD.exec(phrase) ?? []
+  return word && previous === "number" && /\d/.test(word) && !/\d:\d\d/.test(word)
+    ? { kind: "passcode", value: word }
+    : null
+}
+
+/** One plain phone number may be somebody's own, as in a signature. A list of them, or one with a code, is the service's. */
+function withoutOwnPhones(codes: readonly Code[]): Code[] {
+  const isBare = (code: Code | undefined): boolean => code?.kind === "phone" && /^[+(]/.test(code.phrase)
+  return codes.filter((code, at) => {
+    if (code.kind !== "phone" || code.value.includes("#") || codes[at + 1]?.kind === "phoneCode") return true
+    const neighbours = [codes[at - 1], codes[at + 1]].filter((other) => other && Math.abs(other.line - code.line) === 1)
+    return (
+      isBare(code) &&
+      neighbours.some((other) => other?.kind === "phone" && (isBare(other) || other.value.includes("#")))
+    )
+  })
+}
+
+/** Finds the meeting numbers, passcodes and numbers to dial in the lines of a text. `link` is the meeting's. */
+export function findCodes(lines: readonly string[], link: string): Code[] {
+  const codes: Code[] = []
+  let previous: Kind | undefined
+  for (const [line, text] of lines.entries())
+    for (const phrase of splitPhrases(text)) {
+      const code = classify(phrase, link, previous)
+      if (code) codes.push({ ...code, phrase, line })
+      previous = code?.kind
+    }
+  return withoutOwnPhones(codes)
+}
+
+/** The first number and passcode, and one line to dial with its code. A line that has the codes in it is preferred. */
+export function chooseCodes(codes: readonly Code[]): Omit<JoinDetails, "joinUrl"> {
+  const valuesOf = (wanted: Kind): string[] => codes.filter(({ kind }) => kind === wanted).map(({ value }) => value)
+  const phones = valuesOf("phone")
+  const phone = phones.find((line) => line.includes("#")) ?? phones[0] ?? ""
+  const [phoneCode] = valuesOf("phoneCode")
+  return {
+    joinNumber: valuesOf("number")[0] ?? "",
+    joinPasscode: (valuesOf("passcode")[0] ?? "").slice(0, JOIN_LIMITS.joinPasscode),
+    joinDialIn: [phone, phoneCode].filter(Boolean).join(" · ").slice(0, JOIN_LIMITS.joinDialIn),
+  }
+}

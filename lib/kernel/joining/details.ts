@@ -1,0 +1,49 @@
+/** How to join a meeting online. All four have one audience: its invitees and its organisers. */
+export const JOIN_FIELDS = ["joinUrl", "joinNumber", "joinPasscode", "joinDialIn"] as const
+export type JoinField = (typeof JOIN_FIELDS)[number]
+/** "" for one that the meeting lacks. */
+export type JoinDetails = Record<JoinField, string>
+export type SomeJoinDetails = Readonly<Partial<JoinDetails>>
+
+export const JOIN_LIMITS = {
+  joinUrl: 2000,
+  joinNumber: 40,
+  joinPasscode: 100,
+  joinDialIn: 300,
+} as const satisfies Record<JoinField, number>
+
+export const pickJoinDetails = (source: SomeJoinDetails | null | undefined): JoinDetails => ({
+  joinUrl: source?.joinUrl ?? "",
+  joinNumber: source?.joinNumber ?? "",
+  joinPasscode: source?.joinPasscode ?? "",
+  joinDialIn: source?.joinDialIn ?? "",
+})
+
+/** Only the details that are not empty, as published plans store them. */
+export function filledJoinDetails(source: SomeJoinDetails): Partial<JoinDetails> {
+  const filled: Partial<JoinDetails> = {}
+  for (const field of JOIN_FIELDS) if (source[field]) filled[field] = source[field]
+  return filled
+}
+
+export const hasJoinDetails = (source: SomeJoinDetails): boolean => JOIN_FIELDS.some((field) => source[field])
+
+export const hasSameJoinDetails = (a: SomeJoinDetails | undefined, b: SomeJoinDetails | undefined): boolean =>
+  JOIN_FIELDS.every((field) => (a?.[field] ?? "") === (b?.[field] ?? ""))
+
+export function withoutJoinDetails<T extends SomeJoinDetails>(source: T): Omit<T, JoinField> {
+  const { joinUrl: _url, joinNumber: _number, joinPasscode: _passcode, joinDialIn: _dialIn, ...rest } = source
+  return rest
+}
+
+/** The details after an edit. One that the edit leaves out stays, unless the link that it belonged to is replaced or removed. */
+export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit: SomeJoinDetails): JoinDetails {
+  const isRelinked = Boolean(before?.joinUrl) && edit.joinUrl !== undefined && edit.joinUrl !== before?.joinUrl
+  const details = pickJoinDetails(isRelinked ? null : before)
+  for (const field of JOIN_FIELDS) details[field] = edit[field] ?? details[field]
+  return details
+}
+
+/** What a notice says of different details: the meeting can now be joined online, no longer can, or is joined in another way. */
+export const joinNews = (before: SomeJoinDetails, after: SomeJoinDetails): "given" | "withdrawn" | "changed" =>
+  !hasJoinDetails(before) ? "given" : hasJoinDetails(after) ? "changed" : "withdrawn"

@@ -1,0 +1,61 @@
+import { phrases } from "../listed"
+import { type Code, chooseCodes, digitsOf, findCodes, splitPhrases } from "./codes"
+import { JOIN_LIMITS, type JoinDetails } from "./details"
+import { chooseJoinLinks, classifyLink, findLinks } from "./links"
+
+export const LONGEST_INVITATION = 20_000
+
+/** `choices`: the links of which any may be the one to join. `joinUrl` is then empty. */
+export type Invitation = { readonly details: JoinDetails; readonly choices: readonly string[] }
+
+/** Reads the invitation that a video service writes. Callers keep it within LONGEST_INVITATION. */
+export function readInvitation(text: string): Invitation {
+  const links = chooseJoinLinks(findLinks(text))
+  const [joinUrl = ""] = links.length === 1 ? links : []
+  const codes = chooseCodes(findCodes(text.split(/\r\n?|\n/), links.join(" ")))
+  return { details: { joinUrl, ...codes }, choices: joinUrl ? [] : links }
+}
+
+/** A second number or passcode, such as that for phones, goes to the end of the dial-in line. */
+function withFurtherCodes(details: JoinDetails, codes: readonly Code[]): JoinDetails {
+  let { joinDialIn } = details
+  for (const { kind, value, phrase } of codes) {
+    const isKnown = [details.joinNumber, details.joinPasscode, joinDialIn].some((known) => known.includes(value))
+    if (kind !== "phone" && !isKnown) joinDialIn = [joinDialIn, phrase].filter(Boolean).join(" · ")
+  }
+  return { ...details, joinDialIn: joinDialIn.slice(0, JOIN_LIMITS.joinDialIn) }
+}
+
+/**
+ * Takes the joining details out of a text that everybody reads, such as remarks. `joinUrl` is the meeting's link; without one, a link
+ * to join in the text is taken. Lines without details stay as they are. Null if the text has none, or there is no link.
+ */
+export function extractJoinDetails(text: string, joinUrl: string): { details: JoinDetails; rest: string } | null {
+  const joins = chooseJoinLinks(findLinks(text)).filter((link) => classifyLink(link) === "join")
+  const [own] = joins.length === 1 ? joins.filter((link) => link.length <= JOIN_LIMITS.joinUrl && !joinUrl) : []
+  const link = own ?? joinUrl
+  if (!link) return null
+  const lines = text.split(/\r\n?|\n/)
+  const codes = findCodes(lines, link)
+  if (!own && codes.length === 0) return null
+  const details = withFurtherCodes({ joinUrl: link, ...chooseCodes(codes) }, codes)
+  const number = digitsOf(details.joinNumber)
+  const taken = new Set(codes.map(({ line, phrase }) => `${line} ${phrase}`))
+  const rest = lines.flatMap((line, at) => {
+    const links = findLinks(line)
+    const isServices = (link: string): boolean => own !== undefined && classifyLink(link) !== "unknown"
+    const all = splitPhrases(line)
+    // The address of a video system has the meeting number in it.
+    const kept = all.filter(
+      (phrase) => !taken.has(`${at} ${phrase}`) && !(number && phrase.includes("@") && phrase.includes(number)),
+    )
+    if (kept.length === all.length && !links.some(isServices)) return [line]
+    // "Join the meeting now" says nothing without its link.
+    const words = links.some(isServices) && kept.length < 2 && /[<:：] ?https?:|^https?:/.test(line) ? [] : kept
+    const left = [phrases(words, line.includes("，") ? "zh-CN" : "en"), ...links.filter((link) => !isServices(link))]
+      .join(" ")
+      .trim()
+    return left === "" ? [] : [left]
+  })
+  return { details, rest: rest.join("\n").trim() }
+}

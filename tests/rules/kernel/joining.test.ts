@@ -1,0 +1,158 @@
+import { readdirSync, readFileSync } from "node:fs"
+import path from "node:path"
+import { expect, test } from "vitest"
+import { editJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
+import { extractJoinDetails, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
+import { collectMovedDetails, withMovedDetails } from "@/lib/kernel/joining/upgrade"
+import { growsTooFast } from "@/tests/support/growth"
+
+const FOLDER = path.join(import.meta.dirname, "../../fixtures/invitations")
+const sample = (name: string) => readFileSync(path.join(FOLDER, `${name}.txt`), "utf8")
+const TEAMS = /^https:\/\/teams\.microsoft\.com\/l\/meetup-join\/19%3ameeting_\S+%22%7d$/
+
+const SAMPLES = {
+  "teams-with-dial-in": [
+    expect.stringMatching(TEAMS),
+    "318 204 557 961",
+    "Hq7tR2",
+    "+44 20 7946 0321,,604118275# United Kingdom, London · Phone conference ID: 604 118 275#",
+  ],
+  "teams-without-dial-in": [expect.stringMatching(TEAMS), "352 880 146 073", "Lm4vK9", ""],
+  "meet-with-phone": ["https://meet.google.com/qzx-vkwp-jdr", "", "", "(GB) +44 20 7946 0654 PIN: 482 915 337#"],
+  "zoom-17-numbers": [
+    "https://us02web.zoom.us/j/84105527396?pwd=aW52ZW50ZWRQYXNzY29kZU9uZQ.1",
+    "841 0552 7396",
+    "602417",
+    "+12125550101,,84105527396#,,,,*602417# US (New York)",
+  ],
+  "tencent-two-links": ["https://meeting.tencent.com/dm/Xk3VqPz7RbTn", "582-316-907", "2468", ""],
+  webex: [
+    "https://harbor.webex.com/harbor/j.php?MTID=m0a1b2c3d4e5f60718293a4b5c6d7e8f9",
+    "2551 234 5678",
+    "Xy7pQ2mN (99777266 from phones and video systems)",
+    "1-855-555-0130,,25512345678#99777266# United States Toll Free",
+  ],
+}
+const NAMES = readdirSync(FOLDER).map((file) => path.basename(file, ".txt"))
+const read = (text: string) => Object.values(readInvitation(text).details)
+
+test.each(NAMES)("the invitation %s gives its four details, however a mail program has passed it on", (name) => {
+  const text = sample(name)
+  const wrapped = text.replace(
+    /https:[^\s<>]+/g,
+    (link) => `https://eur01.safelinks.protection.outlook.com/?url=${encodeURIComponent(link)}&data=05`,
+  )
+  const spaced = text.replaceAll(": ", ":\u00a0\u202a")
+  const signed = `Agenda: https://docs.example.org/agenda\n${text}\nAnn Lee | www.example.org\nTel: +44 20 7946 0999`
+  for (const variant of [text, text.replaceAll("\n", "\r\n"), wrapped, spaced, signed])
+    expect(read(variant)).toEqual(SAMPLES[name])
+})
+
+const URL = "https://video.example.cn/dm/AbC123?p=x.1"
+
+test.each([
+  [`9:00开会，链接：${URL}，会议号 123456789，密码 1234。`, [URL, "123456789", "1234", ""]],
+  [`Join (${URL}).\nMeeting ID: 812 3456 7890, Passcode: aBcDeF`, [URL, "812 3456 7890", "aBcDeF", ""]],
+  [`Besprechungs-ID: 318 204 557 961\nKennung: Hq7tR2\n${URL}`, [URL, "318 204 557 961", "Hq7tR2", ""]],
+  ["Join: meet.google.com/abc-defg-hij", ["https://meet.google.com/abc-defg-hij", "", "", ""]],
+  [`${URL}\nMeeting ID: 812 3456 7890\nTime: 14:30\nHost key: 123456`, [URL, "812 3456 7890", "", ""]],
+  [
+    "Join: https://teams.microsoft.com/meet/3182045579?p=Ab\nSystem reference<https://teams.microsoft.com/l/meetup-join/19>",
+    ["https://teams.microsoft.com/meet/3182045579?p=Ab", "", "", ""],
+  ],
+  [
+    "Join the meeting now\nMeeting ID: 352 880 146 073\nhttps://dialin.teams.microsoft.com/x?id=1",
+    ["", "352 880 146 073", "", ""],
+  ],
+])("reads %j", (text, details) => {
+  expect(read(text)).toEqual(details)
+})
+
+test.each([
+  [[URL, "https://example.org/help"]],
+  [["https://zoom.us/j/111222333", "https://zoom.us/j/444555666"]],
+  [["https://zoom.us/j/111222333", "https://meet.google.com/abc-defg-hij"]],
+])("offers the links %j, and takes none", (links) => {
+  expect(readInvitation(links.join("\nor "))).toMatchObject({ details: { joinUrl: "" }, choices: links })
+})
+
+test.each(NAMES)("no secret of %s stays in a text from which its details are taken", (name) => {
+  const { details, rest } = extractJoinDetails(`Bring lunch.\n${sample(name)}\nDoor code: 4711`, "")
+  expect(Object.values(details)).toEqual(SAMPLES[name])
+  const codes = [details.joinNumber.replace(/\D/g, ""), details.joinPasscode.split(" ")[0]].filter(Boolean)
+  expect([...codes, "http"].filter((secret) => rest.replace(/[ -]/g, "").includes(secret))).toEqual([])
+  expect(rest).toMatch(/^Bring lunch\.\n.*Door code: 4711$/s)
+})
+
+test.each([
+  ["Bring lunch\nMeeting ID: 812 3456 7890\nPasscode: aBcDeF", "Bring lunch"],
+  ["#会议：512-384-906\n会议密码：0428\n+8675536550000,,512384906# (中国大陆)\n请着正装", "请着正装"],
+  ["请着正装，会议号 512384906，密码 0428，提前入会。", "请着正装，提前入会"],
+  ["Questions: 312 555 0143\nDoor code: 4711\n#会议：512-384-906", "Questions: 312 555 0143\nDoor code: 4711"],
+  [
+    "Passcode: 602417\nAsk Tom: +44 7700 900123\nWiFi password: guest2027",
+    "Ask Tom: +44 7700 900123\nWiFi password: guest2027",
+  ],
+  ["+44 7700 900123 Tom", undefined],
+])("of the remarks %j stays %j", (note, rest) => {
+  expect(extractJoinDetails(note, URL)?.rest).toBe(rest)
+})
+
+test("remarks of a meeting without a link stay as they are", () => {
+  expect(extractJoinDetails("Password: 1234", "")).toBeNull()
+})
+
+test("a second passcode is kept in the dial-in line", () => {
+  const { details } = extractJoinDetails("Passcode: aBcDeF\nPasscode: 602417", URL)
+  expect(details).toMatchObject({ joinPasscode: "aBcDeF", joinDialIn: "Passcode: 602417" })
+})
+
+test.each([
+  [{}, { joinUrl: URL, joinPasscode: "1" }],
+  [{ joinUrl: URL }, { joinUrl: URL, joinPasscode: "1" }],
+  [{ joinPasscode: "" }, { joinUrl: URL }],
+  [{ joinUrl: "" }, {}],
+  [
+    { joinUrl: `${URL}2`, joinNumber: "5" },
+    { joinUrl: `${URL}2`, joinNumber: "5" },
+  ],
+])("the edit %j leaves %j", (edit, after) => {
+  expect(editJoinDetails({ joinUrl: URL, joinPasscode: "1" }, edit)).toEqual(pickJoinDetails(after))
+})
+
+test("the upgrade gives the passcode to every copy of a meeting, but not to somebody who is no longer invited", () => {
+  const note = "Bring lunch\nPasscode: 602417"
+  const stored = [
+    { note, joinUrl: URL },
+    { note, removed: true },
+    { code: "note_changed", note: "", before: note },
+  ]
+  const moved = new Map()
+  collectMovedDetails(stored, moved)
+  expect(withMovedDetails(stored, moved)).toEqual([
+    { note: "Bring lunch", joinUrl: URL, joinPasscode: "602417" },
+    { note: "Bring lunch", removed: true },
+    { code: "note_changed", note: "", before: "Bring lunch" },
+  ])
+})
+
+test.each([
+  "1",
+  " ",
+  "1 ",
+  "http://a.",
+  "https://zoom.us/j/1 ",
+  "密码",
+  "<tel:",
+  "+1 212 555 0101\n",
+  "Passcode: 1234\n",
+  "x，",
+])("an invitation full of %j is read in linear time", (piece) => {
+  const readAll = (size: number) => {
+    const pieces = Array.from({ length: size / piece.length }, (_, at) => piece.replace("j/1", `j/${at}`))
+    const text = `https://zoom.us/j/1 ${pieces.join("")}`
+    readInvitation(text)
+    for (const link of ["", URL]) extractJoinDetails(text, link)
+  }
+  expect(growsTooFast(readAll, LONGEST_INVITATION / 4)).toBe(false)
+})
