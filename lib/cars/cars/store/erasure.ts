@@ -12,6 +12,7 @@ import { takeOff } from "../rules/moves"
 import { pickUpsOf } from "../rules/rides"
 import { OPEN_PLACES } from "../schema/fleet"
 import { LIVE_STATES, PRIVATE_ORIGIN } from "../schema/request"
+import { renamePlacesInMessages } from "./erase-places"
 import { lockCars } from "./lock"
 import { withoutRider } from "./own"
 import { writeDraft } from "./write"
@@ -59,7 +60,7 @@ async function callOff({ tx, actor, now }: Reporting, personId: string): Promise
   await writeDraft(tx, actor, plan, takeOff(plan, rides), untold)
 }
 
-/** Past rides stay for the register and the accounts. They lose whom to call and a private purpose, and their private places lose name and address. */
+/** Past rides stay for the register and the accounts. They lose whom to call and a private purpose, and their private places lose name and address, in messages too. */
 export const erasure: Erasure = {
   callOff,
   homes: async (tx, person) => {
@@ -69,7 +70,7 @@ export const erasure: Erasure = {
     return {
       own: [
         ...places.map(({ address }) => address),
-        // A name without a house number may be that of a hospital, which other texts mean too.
+        // A name with a house number is an address in any text. Other names are private only in the messages about cars.
         ...places.map(({ name }) => name).filter((name) => /\d/.test(name)),
         ...rides.map(({ contact }) => addressIn(contact)),
       ],
@@ -84,13 +85,14 @@ export const erasure: Erasure = {
     if (rides.length > 0) await lockCars(tx)
     const places = (await ownPlaces(tx, person)).filter(({ name }) => !others.some((other) => other.includes(name)))
     await forgetRecords(tx, [...rides.map(({ requestId }) => requestId), ...places.map(({ id }) => id)])
-    for (const [index, { id, name }] of places.entries()) {
+    const renamed = new Map<string, string>()
+    for (const [index, { id, name, otherNames }] of places.entries()) {
+      const data = { name: `${pseudonym}（${index + 1}）`, otherNames: [], address: "" }
       await person.forgetSubject("place", name)
-      await tx.place.update({
-        where: { id },
-        data: { name: `${pseudonym}（${index + 1}）`, otherNames: [], address: "" },
-      })
+      await tx.place.update({ where: { id }, data })
+      for (const old of [name, ...otherNames]) renamed.set(old, data.name)
     }
+    await renamePlacesInMessages(tx, renamed)
     const ownPlace = { in: places.map(({ id }) => id) }
     await tx.carRequest.updateMany({
       where: { ...aloneIn(personId), OR: [PRIVATE_REQUESTS, { fromId: ownPlace }, { toId: ownPlace }] },

@@ -103,15 +103,42 @@ it("a veteran leaves rides, private places, the driver's messages and what they 
       和平街12号: ["CarRequest"],
       化疗复查: ["AuditEntry", "CarRequest"],
       槐树巷7号: ["AuditEntry", "OutboxMessage", "Place"],
+      市肿瘤医院: ["AuditEntry", "OutboxMessage", "Place"],
     },
     async () => accepted(await eraseUnlisted(administrator, { personId })),
   )
-  const messages = ["HeardFact", "OutboxMessage"]
-  expect(messages, "only the driver was told where to go").toEqual(
-    expect.arrayContaining(await tablesWith("市肿瘤医院")),
-  )
   expect(await tablesWith("和平街40号")).toEqual(expect.arrayContaining(["CarRequest", "Veteran"]))
   expect([await db().place.count({ where: { name: "城关镇和平街" } }), await db().trip.count()]).toEqual([1, trips])
+})
+
+it("a passenger's destination leaves the driver's messages however it is written, and other places and texts stay", async () => {
+  const fromId = (await smallFleet("2027-01-01", administrator.id, administrator.id)).get("县人大机关")
+  const personIds = []
+  for (const [at, name] of ["Elm", "Ann's B&B", "Elm Lodge"].entries()) {
+    const { id: toId } = await db().place.create({ data: { name, unlisted: true } })
+    const { id: riderId } = await db().person.create({ data: { name: at < 2 ? "闻人远" : "欧阳松" } })
+    personIds.push(riderId)
+    const way = { fromId, toId }
+    accepted(await inTransaction((tx) => saveDistance(tx, administrator, { ...way, minutes: 9, kilometres: 3 })))
+    const wish = { ...way, originKind: "form", approvedByName: "主任", riderIds: [personIds[at < 2 ? 0 : at]] }
+    const when = toMinutes(new Date(`2027-01-13T0${2 * at + 1}:00:00Z`))
+    const { requestId } = accepted(
+      await inTransaction((tx) => makeRequest(tx, administrator, { ...wish, at: when }, NOW)),
+    )
+    accepted(await inTransaction((tx) => dispatchRequests(tx, administrator, [requestId], NOW)))
+  }
+  await db().meeting.update({ where: { id: session.opening }, data: { note: "Elm" } })
+  const messages = async (): Promise<string> =>
+    JSON.stringify([
+      await db().outboxMessage.findMany({ select: { payload: true } }),
+      await db().handMessage.findMany({ select: { words: true } }),
+      await db().heardFact.findMany({ select: { value: true } }),
+    ])
+  const destinations = async () => new Set((await messages()).match(/Elm( Lodge)?|Ann\S*s B/g))
+  expect(await destinations()).toEqual(new Set(["Elm", "Ann's B", "Elm Lodge"]))
+  accepted(await eraseUnlisted(administrator, { personId: personIds[0] }))
+  expect(await destinations()).toEqual(new Set(["Elm Lodge"]))
+  expect(await db().meeting.count({ where: { note: "Elm" } })).toBe(1)
 })
 
 it("a rider's coming ride is cancelled, a shared one goes on, and it waits for another car when its driver is erased", async () => {
