@@ -2,6 +2,7 @@ import type { ReactElement, ReactNode } from "react"
 import { Hidden, Line, LongText, Tick } from "@/components/ui/link-fields"
 import { valuesOf } from "@/lib/core/guest-list/rules/answers"
 import { isExpected } from "@/lib/core/guest-list/rules/columns"
+import { heldUntil } from "@/lib/core/guest-list/rules/exchanges"
 import { shownReply } from "@/lib/core/guest-list/rules/guests"
 import { mostGuestsOf, occasionOfGuests, ofGuests } from "@/lib/core/guest-list/rules/own"
 import { dayText, valueText, type Words } from "@/lib/core/guest-list/rules/words"
@@ -94,14 +95,19 @@ function QuestionFields({
   const values = who ? valuesOf(who, id).filter(isOffered) : []
   if (kind === "TEXT") return <LongText name={name} label={label} value={values[0]} max={GUEST_LIST_LIMITS.text} />
   const holdsOther =
-    kind === "CHOICE" &&
+    (kind === "CHOICE" || kind === "MEAL") &&
     who !== undefined &&
     isExpected(who.reply) &&
-    who.answers.some((answer) => values.includes(answer.value) && !answer.isWaiting)
+    who.answers.some((answer) => answer.questionId === id && !answer.isWaiting)
   const hintOf = ({ id: optionId, places, startsAt }: OwnQuestion["options"][number]): string => {
     const demand = page.demands.get(optionId)
     const own = who && isExpected(who.reply) ? who.answers.find(({ value }) => value === optionId) : undefined
     const left = (places ?? 0) - (demand?.taken ?? 0)
+    const awaited = own && who?.answers.find((answer) => heldUntil(who, answer) === own)
+    if (awaited) {
+      const until = t("own.heldUntil", { title: valueText(question, awaited.value, t) })
+      return [startsAt && dayAndTime(startsAt, page.event.zone, locale), until].filter(Boolean).join(" · ")
+    }
     const state = own?.isWaiting
       ? t("own.waiting", { position: (demand?.waiting.indexOf(own.id) ?? 0) + 1 })
       : own

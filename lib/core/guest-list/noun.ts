@@ -13,6 +13,11 @@ export const guestList = {
       notConcerned: "It records who came, which no later change alters.",
     },
     {
+      kinds: [...AWAY, "removed", ...GONE],
+      tables: "AnswerOrigin",
+      notConcerned: "It records who gave an answer, which no later change alters.",
+    },
+    {
       kinds: ["added", ...DETAILS, ...GONE, ...OF_MEETING, ...DAYS, ...LOSSES],
       tables: "Question",
       notConcerned: "An answer names an option, and stands whenever and wherever its session is held.",

@@ -45,11 +45,13 @@ export type Question = {
 }
 
 /** `value`: the id of an option, or a text. */
-type Answer = {
+export type Answer = {
   readonly id: string
   readonly questionId: string
   readonly value: string
   readonly isWaiting: boolean
+  /** The answer whose place they keep while this one waits. */
+  readonly replacesId?: string | null
   /** They have leave from the sessions of the option. */
   readonly isExcused?: boolean
 }
@@ -91,6 +93,14 @@ export type Wanted = {
   readonly guests?: readonly WantedGuest[]
   /** They were added in this transaction. */
   readonly isNew?: boolean
+}
+
+/** `party`: the guests that they had. `stated`: the part of `wanted` that was said, and does not only follow from another answer. */
+export type AnswerChange = {
+  readonly before: Attendee
+  readonly wanted: Wanted
+  readonly stated: Omit<Wanted, "id">
+  readonly party: readonly Attendee[]
 }
 
 /** What may have freed or taken places. `newAnswerIds`: the answers that this edit has written. */

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
+import { ANSWER_PARTS, ANSWER_SOURCES } from "@/lib/core/people/schema/origins"
 import {
   cascading,
   choice,
@@ -10,6 +11,7 @@ import {
   id,
   inEvent,
   instant,
+  moment,
   named,
   of,
   perhaps,
@@ -41,9 +43,18 @@ export const guestListTables = {
       text: personal(),
       chosenAt: instant,
       isWaiting: flag,
+      replacesId: perhaps("QuestionAnswer"),
     },
     { unique: [["participationId", "optionId"]] },
   ),
+  AnswerOrigin: recordTable({
+    id,
+    participationId: of("Participation"),
+    part: code(z.enum(ANSWER_PARTS).nullable().default(null)),
+    questionId: cascading(perhaps("Question")),
+    source: choice(ANSWER_SOURCES),
+    givenAt: moment,
+  }),
   DeskCheckIn: recordTable(
     { participationId: of("Participation"), day: day(calendarDay), at: instant },
     { key: ["participationId", "day"] },

@@ -77,7 +77,7 @@ export async function loadAttendees(tx: Tx, eventId: string, ids?: readonly stri
         coalesce(principal."absentDays", place."absentDays") AS "absentDays", own.reply IS NOT NULL AS "hasReplied",
         ${REPLY} AS reply, ${followsHost(Prisma.sql`place`)} AS "followsHost",
         ARRAY(SELECT json_build_object('id', id, 'questionId', "questionId", 'value', coalesce("optionId", text), 'isWaiting', "isWaiting",
-            'isExcused', CASE WHEN away.partly THEN ${IS_EXCUSED} ELSE false END)
+            'replacesId', "replacesId", 'isExcused', CASE WHEN away.partly THEN ${IS_EXCUSED} ELSE false END)
           FROM "QuestionAnswer" a WHERE "participationId" = place.id ORDER BY id) AS answers
       FROM "Participation" place LEFT JOIN "Participation" principal ON principal.id = place."standsForId",
         ${OWN_REPLY},

@@ -9,6 +9,7 @@ import type { Ask, Judged } from "@/lib/core/imports/rules/judge"
 import { notesWithoutRead } from "@/lib/core/imports/rules/kept-note"
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import { findUnremovable } from "@/lib/core/people/queries/hanging"
+import { loadEnteredAnswers, loadFiledAnswers } from "@/lib/core/people/queries/origins"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import { loadUnitNames } from "@/lib/core/people/queries/placeholders"
 import { situationOf } from "@/lib/core/people/queries/situation"
@@ -146,11 +147,13 @@ export async function plannedImport(
       event,
       entries.map(({ values }) => values),
     )
+    const entered = await loadEnteredAnswers(tx, event.id)
+    const filed = await loadFiledAnswers(tx, event.id)
     const judged = planEventPeople(
       entries,
-      { ...situation, groups, words: list.words, joinsDoubles: true, trustsNames: hasGuestList(event) },
+      { ...situation, entered, groups, words: list.words, joinsDoubles: true, trustsNames: hasGuestList(event) },
       gone,
-      (people) => answers?.compare(people, { attendees, imported: situation.imported }),
+      (people) => answers?.compare(people, { attendees, entered, filed, imported: situation.imported }),
     )
     const ids = judged.withdrawn.map(({ id }) => id)
     const { removed, notes } = askWithdrawn(judged.withdrawn, await findUnremovable(tx, event.id, ids), ask)

@@ -10,6 +10,7 @@ const found = z.array(
     isOpen: z.boolean(),
     answer: z.string().nullable(),
     waitsFor: z.array(z.string()),
+    exchanges: z.array(z.object({ title: z.string(), held: z.string() })),
     cancelled: z.array(z.string()),
     hasForm: z.boolean(),
     staying: z.array(z.string()),
@@ -28,11 +29,17 @@ const CANCELLED = Prisma.sql`ARRAY(SELECT o.label
       LEFT JOIN "Meeting" m ON m.id = s."meetingId" WHERE other."questionId" = q.id AND m."cancelledAt" IS NULL)
   ORDER BY a.id)`
 
+/** SQL: the options for which `place` waits, each with the one that they keep until then. */
+const EXCHANGES = Prisma.sql`ARRAY(SELECT jsonb_build_object('title', o.label, 'held', kept.label)
+  FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId"
+    JOIN "QuestionAnswer" held ON held.id = a."replacesId" AND NOT held."isWaiting" JOIN "QuestionOption" kept ON kept.id = held."optionId"
+  WHERE a."participationId" = place.id ORDER BY a.id)`
+
 /** The state of the person's reply, in an event with a reply form or a waiting list, or after a no that leaves partners behind. */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   SELECT * FROM (SELECT coalesce(form."isOpen", false) AS "hasForm",
       coalesce(form."isOpen" AND least(nullif(form."lastDay", ''), e."endsOn") >= to_char(${now}::timestamptz AT TIME ZONE e.zone, 'YYYY-MM-DD'), false) AS "isOpen",
-      ${WAITED_FOR} AS "waitsFor", ${CANCELLED} AS cancelled
+      ${WAITED_FOR} AS "waitsFor", ${EXCHANGES} AS exchanges, ${CANCELLED} AS cancelled
     FROM (SELECT) one LEFT JOIN "ReplyForm" form ON form."eventId" = e.id AND NOT place."tasksOnly") state,
     LATERAL (SELECT (SELECT CASE WHEN said."waitingSince" IS NULL THEN said.answer::text ELSE 'WAITING' END FROM "Presence" said WHERE said."participationId" = place.id AND ${ABOUT_EVENT}
       AND said.decision IS DISTINCT FROM 'REFUSED' LIMIT 1) AS answer) own,
@@ -41,7 +48,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
 
 /** Whoever has not replied is asked to, and the others find their reply among their pages. */
 export const lines: PersonLines["lines"] = (given, { now }) =>
-  found.parse(given).flatMap(({ hasForm, isOpen, answer, cancelled, waitsFor, staying }): PersonLine[] => {
+  found.parse(given).flatMap(({ hasForm, isOpen, answer, cancelled, waitsFor, exchanges, staying }): PersonLine[] => {
     const line = (section: PersonLine["section"], key: string, values = {}): PersonLine => ({
       at: now,
       section,
@@ -56,6 +63,11 @@ export const lines: PersonLines["lines"] = (given, { now }) =>
       ...(isOpen && answer !== null ? [line("reply", "change", { comes: String(answer === "ATTEND") })] : []),
       ...(hasForm && !isOpen ? [line("own", "see")] : []),
       ...(staying.length > 0 ? [line("reply", "partyStays", { names: { list: staying } })] : []),
-      ...waitsFor.filter((title) => !cancelled.includes(title)).map((title) => line("reply", "waiting", { title })),
+      ...waitsFor
+        .filter((title) => !cancelled.includes(title))
+        .map((title) => {
+          const exchange = exchanges.find((other) => other.title === title)
+          return exchange ? line("reply", "waitingWith", exchange) : line("reply", "waiting", { title })
+        }),
     ]
   })

@@ -1,7 +1,10 @@
 import type { Answers, AnswersRefusal, Attendee, Option, Question, Wanted } from "../schema"
 
+/** What somebody has chosen, without a place that they only keep while they wait for another. */
 export const valuesOf = ({ answers }: Pick<Attendee, "answers">, questionId: string): string[] =>
-  answers.flatMap((answer) => (answer.questionId === questionId ? answer.value : []))
+  answers
+    .filter((answer) => answer.questionId === questionId && answers.every(({ replacesId }) => replacesId !== answer.id))
+    .map(({ value }) => value)
 
 export const areSame = (first: readonly string[], second: readonly string[]): boolean =>
   first.length === second.length && first.every((value) => second.includes(value))

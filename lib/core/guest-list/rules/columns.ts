@@ -11,6 +11,7 @@ import {
   type ReplyState,
 } from "../schema"
 import { valuesOf } from "./answers"
+import { heldUntil } from "./exchanges"
 import { findPartners } from "./partners"
 import { daysText, dayText, valuesText, valueText, type Words } from "./words"
 
@@ -131,14 +132,19 @@ export function questionColumn(
       const cancelled = values.filter((value) =>
         question.options.some((option) => option.id === value && option.isCancelled),
       )
-      const waiting = own.find(({ isWaiting }) => isWaiting)
+      const waiting = own.find(({ isWaiting, value }) => isWaiting && values.includes(value))
+      const held = waiting && heldUntil(attendee, waiting)
       const position = (demands.get(waiting?.value ?? "")?.waiting.indexOf(waiting?.id ?? "") ?? -1) + 1
       return {
         values,
         text: valuesText(question, values, t),
-        ...(counted.length < values.length && { filters: counted }),
+        ...(counted.length !== values.length && { filters: counted }),
         ...(own.some(({ isExcused }) => isExcused) && { note: t("places.excused") }),
-        ...(position > 0 && { note: t("places.waiting", { position }) }),
+        ...(position > 0 && {
+          note: held
+            ? t("places.waitingWith", { position, title: valuesText(question, [held.value], t) })
+            : t("places.waiting", { position }),
+        }),
         ...(cancelled.length > 0 && {
           note:
             values.length > 1

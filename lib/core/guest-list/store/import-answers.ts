@@ -119,7 +119,7 @@ export async function writeImportedAnswers(
       guests: matched?.map((guest, at) => (guestMeals?.[at] ? { ...guest, answers: byIds(guestMeals[at]) } : guest)),
     }
   })
-  const written = wanted.length > 0 ? await writeAnswers(writing, wanted) : accept(null)
+  const written = wanted.length > 0 ? await writeAnswers(writing, wanted, "FILE") : accept(null)
   for (const [at, { joiningAt }] of people.entries())
     if (joiningAt)
       await tx.participation.updateMany({
@@ -134,6 +134,6 @@ export async function writeImportedAnswers(
   for (const { id, partnerId = "", formerIds } of links)
     partners.push({ id: ofRows.get(id) ?? id, partnerId: ofRows.get(partnerId) ?? partnerId, formerIds })
   const added = new Set(places.filter(({ isNew }) => isNew).map(({ id }) => id))
-  if (partners.length > 0) await writePartners(writing, await loadAttendees(tx, event.id), partners, added)
+  if (partners.length > 0) await writePartners(writing, await loadAttendees(tx, event.id), partners, added, "FILE")
   return written
 }

@@ -3,6 +3,8 @@ import { openDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Counts } from "@/lib/core/imports/schema/preview"
 import { confirmImport } from "@/lib/core/imports/store/confirm"
+import { ANSWERED_FIELDS } from "@/lib/core/people/schema/origins"
+import { filledFields, recordOrigins } from "@/lib/core/people/store/origins"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import { IMPORT_STEPS } from "@/lib/core/people/store/steps"
 import { writeImport } from "@/lib/core/people/store/write-import"
@@ -30,6 +32,12 @@ async function save(writing: Writing, { answers, ...writes }: ListWrites): Promi
     said: { ...person.said, ...answers?.people[at]?.inFile },
   }))
   const ids = await writeImport(tx, actor, event.id, { ...writes, people })
+  const needs = people.flatMap(({ listed, values, changes }, at) => {
+    const id = ids[at] ?? ""
+    const changed = ANSWERED_FIELDS.filter((key) => changes.some(({ field }) => field === key))
+    return listed ? changed.map((key) => ({ id, key })) : filledFields(id, values)
+  })
+  await recordOrigins(tx, needs, "FILE", writing.now)
   const places = ids.map((id, at) => ({ id, isNew: !people[at]?.listed }))
   return answers ? writeImportedAnswers(writing, answers, places) : accept(null)
 }

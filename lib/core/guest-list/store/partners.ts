@@ -1,6 +1,7 @@
 import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import { inParts } from "@/lib/core/people/store/in-parts"
+import { recordOrigins, sourceOf } from "@/lib/core/people/store/origins"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
@@ -10,10 +11,11 @@ import type { Attendee } from "../schema"
 
 /** The one writer of partners. `people`: everybody on the list. `added`: the ids of those who are new in this transaction. Returns how many people's partners differ. The caller has locked the event. */
 export async function writePartners(
-  { tx, actor, event }: Writing,
+  { tx, actor, event, now }: Writing,
   people: readonly Attendee[],
   changes: readonly PartnerChange[],
   added: ReadonlySet<string> = new Set(),
+  source = sourceOf(actor),
 ): Promise<number> {
   const after = relink(people, changes)
   const written = after.filter(({ partnerId }, at) => partnerId !== people[at]?.partnerId)
@@ -28,9 +30,12 @@ export async function writePartners(
   const side = (partners: readonly Attendee[]) => ({
     answers: { [label]: partners.map(({ name }) => name).join("; ") },
   })
+  const changed = people.filter(({ id }) => idsOf(partnersBefore(id)) !== idsOf(partnersAfter(id)))
+  const given = changed.map(({ id }) => ({ id, key: "partner" }))
+  await recordOrigins(tx, given, source, now)
   // An import has its own entry, which counts the people whom it adds.
-  const records = people
-    .filter(({ id }) => !added.has(id) && idsOf(partnersBefore(id)) !== idsOf(partnersAfter(id)))
+  const records = changed
+    .filter(({ id }) => !added.has(id))
     .map(
       ({ id, name }): AuditRecord => ({
         eventId: event.id,

@@ -24,7 +24,10 @@ type QuestionRefusal =
 type Saved = Outcome<{ id: string }, QuestionRefusal>
 
 /** Deleting loses answers, so it can be undone. */
-const DELETING_STEPS = { ...IMPORT_STEPS, only: ["Question", "QuestionOption", "QuestionAnswer", "ReplyForm"] }
+const DELETING_STEPS = {
+  ...IMPORT_STEPS,
+  only: ["Question", "QuestionOption", "QuestionAnswer", "AnswerOrigin", "ReplyForm"],
+}
 
 /** Gives the sessions of each option, by its id, the people who choose it, and takes those from the others. */
 async function linkSessions(

@@ -14,7 +14,7 @@ import { NEEDS_NO_PLACE } from "../queries/attendees"
 import { loadDeclinedParties } from "../queries/party"
 import { declinedPartyLines } from "../rules/party-lines"
 
-type Turned = { to: string; optionId: string; title: string; guest: string; isWaiting: boolean }
+type Turned = { to: string; optionId: string; title: string; guest: string; isWaiting: boolean; held: string | null }
 
 /**
  * Tells people that they have got a place, or wait for one. A guest's host is told for them. Before the reply form is opened
@@ -24,7 +24,9 @@ export async function tellAboutPlaces({ tx, event, now }: Writing, answerIds: re
   if (answerIds.length === 0 || dayOf(now, event.zone) > event.endsOn) return
   const rows = await tx.$queryRaw<Turned[]>`
     SELECT coalesce(place."guestOfId", place.id) AS "to", o.id AS "optionId", CASE WHEN q.kind = 'YES_NO' THEN q.label ELSE o.label END AS title,
-      CASE WHEN place."guestOfId" IS NULL THEN '' ELSE person.name END AS guest, a."isWaiting"
+      CASE WHEN place."guestOfId" IS NULL THEN '' ELSE person.name END AS guest, a."isWaiting",
+      (SELECT kept.label FROM "QuestionAnswer" held JOIN "QuestionOption" kept ON kept.id = held."optionId"
+        WHERE held.id = a."replacesId" AND NOT held."isWaiting") AS held
     FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId" JOIN "Question" q ON q.id = o."questionId"
       JOIN "Participation" place ON place.id = a."participationId" JOIN "Person" person ON person.id = place."personId"
     WHERE a.id = ANY(${[...answerIds]}::text[]) AND q."eventId" = ${event.id} AND NOT ${NEEDS_NO_PLACE}
@@ -42,9 +44,12 @@ export async function tellAboutPlaces({ tx, event, now }: Writing, answerIds: re
       words(locale, id) {
         const t = wordsFor(locale, "guestList")
         const own = byPerson.get(id) ?? []
-        const lines = own.map(({ title, guest, isWaiting }) =>
-          t(isWaiting ? "told.waiting" : "told.placed", { title, guest, own: String(guest === "") }),
-        )
+        const lines = own.map(({ title, guest, isWaiting, held }) => {
+          const values = { title, guest, own: String(guest === "") }
+          return held
+            ? t("told.waitingWith", { ...values, held })
+            : t(isWaiting ? "told.waiting" : "told.placed", values)
+        })
         const about = own.map(({ optionId, guest }) => `place ${optionId} ${guest}`)
         return {
           title: t(own.some(({ isWaiting }) => isWaiting) ? "told.waitingTitle" : "told.placedTitle"),

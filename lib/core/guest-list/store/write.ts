@@ -1,28 +1,32 @@
 import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import { eventDays } from "@/lib/core/events/rules/event-days"
+import { loadEnteredAnswers } from "@/lib/core/people/queries/origins"
 import { storedDiet } from "@/lib/core/people/rules/needs"
+import type { AnswerSource } from "@/lib/core/people/schema/origins"
 import { inParts } from "@/lib/core/people/store/in-parts"
+import { recordOrigins, sourceOf } from "@/lib/core/people/store/origins"
 import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
 import { isLinkHolder } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
-import { newId } from "@/lib/platform/new-id"
 import { loadAttendees } from "../queries/attendees"
 import { loadQuestions, loadReplyForm } from "../queries/questions"
 import { areSame, checkAnswers, followHost, valuesOf, withoutDroppedDays } from "../rules/answers"
 import { nameGiven, ownReplyAfter } from "../rules/guests"
+import { listGivenAnswers, withoutSideEffects } from "../rules/origins"
 import { daysText, valuesText } from "../rules/words"
 import {
+  type AnswerChange,
   type AnswersRefusal,
-  type Attendee,
   GUEST_LIST_LIMITS,
   type Question,
   type Wanted,
   type WantedGuest,
 } from "../schema"
+import { writeChoices } from "./choices"
 import { followReplies, writeParties } from "./guests"
 import { settlePlaces } from "./places"
 import { writeReplies } from "./reply"
@@ -30,11 +34,13 @@ import { tellAdmitted } from "./tell"
 
 export type WriteRefusal = AnswersRefusal | AnswerRefusal
 
-/** `party`: the guests that they had. */
-type Change = { readonly before: Attendee; readonly wanted: Wanted; readonly party: readonly Attendee[] }
-type Context = { readonly questions: readonly Question[]; readonly days: readonly string[] }
+type Context = {
+  readonly questions: readonly Question[]
+  readonly days: readonly string[]
+  readonly source: AnswerSource | null
+}
 
-function findFault({ before, wanted, party }: Change, { questions, days }: Context): AnswersRefusal | null {
+function findFault({ before, wanted, party }: AnswerChange, { questions, days }: Context): AnswersRefusal | null {
   const { guests = [], absentDays = [], answers = {} } = wanted
   if (absentDays.some((day) => !days.includes(day))) return { code: "no_such_day" }
   if (guests.length > 0 && before.guestOfId) return { code: "guest_brings_guest" }
@@ -48,8 +54,17 @@ function findFault({ before, wanted, party }: Change, { questions, days }: Conte
   )
 }
 
+async function writeGuestDiet({ tx, now }: Writing, id: string, diet: string, { source }: Context): Promise<void> {
+  const { count } = await tx.participation.updateMany({ where: { id, diet: { not: diet } }, data: { diet } })
+  if (count > 0 || diet !== "") await recordOrigins(tx, [{ id, key: "diet" }], source, now)
+}
+
 /** Writes who the guests are, and returns what changes for each of them. */
-async function changesOfGuests(writing: Writing, changes: readonly Change[], context: Context): Promise<Change[]> {
+async function changesOfGuests(
+  writing: Writing,
+  changes: readonly AnswerChange[],
+  context: Context,
+): Promise<AnswerChange[]> {
   const parties = changes
     .map((change) => {
       const known: WantedGuest[] = change.party.map((guest) => ({ id: guest.id, name: nameGiven(guest) }))
@@ -62,7 +77,7 @@ async function changesOfGuests(writing: Writing, changes: readonly Change[], con
   const { guestsAtId } = await loadReplyForm(tx, event.id)
   const stored = new Map((await loadAttendees(tx, event.id, ids.flat())).map((guest) => [guest.id, guest]))
   const own = new Set(changes.map(({ before }) => before.id))
-  const found: Change[] = []
+  const found: AnswerChange[] = []
   for (const [at, { change, wanted }] of parties.entries())
     for (const [nth, guest] of wanted.entries()) {
       const before = stored.get(ids[at]?.[nth] ?? "")
@@ -72,15 +87,15 @@ async function changesOfGuests(writing: Writing, changes: readonly Change[], con
       found.push({
         before,
         party: [],
+        stated: { answers: guest.answers },
         wanted: { id: before.id, reply, absentDays, answers: { ...answers, ...guest.answers } },
       })
-      if (guest.diet !== undefined)
-        await tx.participation.update({ where: { id: before.id }, data: { diet: storedDiet(guest.diet) } })
+      if (guest.diet !== undefined) await writeGuestDiet(writing, before.id, storedDiet(guest.diet), context)
     }
   return found
 }
 
-async function writeDays({ tx }: Writing, changes: readonly Change[]): Promise<void> {
+async function writeDays({ tx }: Writing, changes: readonly AnswerChange[]): Promise<void> {
   const differing = changes.filter(
     ({ before, wanted }) => wanted.absentDays && !areSame(before.absentDays, wanted.absentDays),
   )
@@ -91,37 +106,8 @@ async function writeDays({ tx }: Writing, changes: readonly Change[]): Promise<v
     })
 }
 
-/** An answer that stays keeps its row, and so its place. New ones queue in the order of `changes`. */
-async function writeChoices({ tx, now }: Writing, changes: readonly Change[], { questions }: Context) {
-  const texts = new Set(questions.filter(({ kind }) => kind === "TEXT").map(({ id }) => id))
-  const gone = changes.flatMap(({ before, wanted }) =>
-    before.answers.filter(({ questionId, value }) => wanted.answers?.[questionId]?.includes(value) === false),
-  )
-  const added = changes.flatMap(({ before, wanted }) =>
-    Object.entries(wanted.answers ?? {}).flatMap(([questionId, values]) =>
-      values
-        .filter((value) => !valuesOf(before, questionId).includes(value))
-        .map((value) => ({
-          participationId: before.id,
-          questionId,
-          chosenAt: now,
-          ...(texts.has(questionId) ? { optionId: null, text: value } : { optionId: value }),
-        })),
-    ),
-  )
-  const newAnswerIds = added.map(() => newId()).sort()
-  if (gone.length > 0) await tx.questionAnswer.deleteMany({ where: { id: { in: gone.map(({ id }) => id) } } })
-  for (const data of inParts(added.map((row, at) => ({ ...row, id: newAnswerIds[at] }))))
-    await tx.questionAnswer.createMany({ data })
-  const optionIds = [
-    ...gone.filter(({ questionId }) => !texts.has(questionId)).map(({ value }) => value),
-    ...added.flatMap(({ optionId }) => optionId ?? []),
-  ]
-  return { newAnswerIds, optionIds: [...new Set(optionIds)] }
-}
-
 /** Each person's differences in the office's words. Nothing for somebody whose answers stay. */
-function auditRecords(eventId: string, changes: readonly Change[], { questions, days }: Context): AuditRecord[] {
+function auditRecords(eventId: string, changes: readonly AnswerChange[], { questions, days }: Context): AuditRecord[] {
   const locale = officeLocale()
   const t = wordsFor(locale, "guestList")
   const partyText = (names: readonly string[]): string => names.map((name) => name || "+1").join("; ")
@@ -152,14 +138,15 @@ function auditRecords(eventId: string, changes: readonly Change[], { questions, 
 
 /**
  * The one writer of replies, days, answers and guests: for the table, an import and an attendee's own form. Returns how many people's
- * answers differ. The caller has checked permissions, locked the event and raised its revision.
+ * answers differ. `source`: who gives them. The caller has checked permissions, locked the event and raised its revision.
  */
 export async function writeAnswers(
   writing: Writing,
   all: readonly Wanted[],
+  source = sourceOf(writing.actor),
 ): Promise<Outcome<{ changed: number }, WriteRefusal>> {
   const { tx, actor, event, now } = writing
-  const context = { questions: await loadQuestions(tx, event.id), days: eventDays(event).map(({ iso }) => iso) }
+  const context = { questions: await loadQuestions(tx, event.id), days: eventDays(event).map(({ iso }) => iso), source }
   const people = await loadAttendees(
     tx,
     event.id,
@@ -167,7 +154,7 @@ export async function writeAnswers(
   )
   const known = new Map(people.map((person) => [person.id, person]))
   const parties = groupedBy(people, ({ guestOfId }) => guestOfId)
-  const own: Change[] = []
+  const own: AnswerChange[] = []
   for (const wanted of all) {
     const before = known.get(wanted.id)
     if (!before) return refuse({ code: "no_such_person" })
@@ -175,22 +162,27 @@ export async function writeAnswers(
     const party = (parties.get(before.id) ?? []).filter(
       ({ id, reply }) => reply !== "REPLACED" || wanted.guests?.some((guest) => guest.id === id),
     )
-    const change = { before, wanted, party }
+    const change = { before, wanted, party, stated: wanted }
     const fault = findFault(change, context)
     if (fault) return refuse(fault)
     own.push({ ...change, wanted: withoutDroppedDays(wanted, before, context.questions, context.days.length) })
   }
   const ofGuests = groupedBy(await changesOfGuests(writing, own, context), ({ before }) => before.guestOfId)
-  const changes = own.flatMap((change) => [change, ...(ofGuests.get(change.before.id) ?? [])])
+  const entered = source === "FILE" ? await loadEnteredAnswers(tx, event.id) : new Map()
+  const changes = own
+    .flatMap((change) => [change, ...(ofGuests.get(change.before.id) ?? [])])
+    .map((change) => ({ ...change, wanted: withoutSideEffects(change.wanted, change.stated, entered) }))
   const ownIds = new Set(all.map(({ id }) => id))
   await writeDays(writing, changes)
-  const chosen = await writeChoices(writing, changes, context)
+  const chosen = await writeChoices(writing, changes, context.questions)
   // A guest's reply becomes their own even where it equals the one that they had from their host.
   const replies = changes.flatMap(({ before, wanted: { reply, isNew } }) =>
     reply && (reply !== before.reply || !ownIds.has(before.id)) ? { before, reply, isNew } : [],
   )
   const replied = await writeReplies(writing, replies)
   if (!replied.ok) return replied
+  const given = changes.flatMap((change) => listGivenAnswers(change, source !== "FILE"))
+  await recordOrigins(tx, given, source, now)
   const admitted = replies.filter(({ before, reply }) => before.reply === "WAITING" && reply === "COMING")
   if (!isLinkHolder(actor))
     await tellAdmitted(

@@ -1,9 +1,13 @@
+import type { CellProblem } from "@/lib/kernel/sheets/import"
 import type { Change, Shown } from "../schema/preview"
 import { plainOptions } from "./doubts"
 import type { ImportRow } from "./row"
 
 /** The answer that has a file's values replace all that was entered by hand. */
 export const FILE_COUNTS = { by_hand: "fromFile" } as const
+
+/** Why a stored value would stay. `column`: the position of the file's column, if it is no field; -1 if there is none. */
+type Reason = Pick<CellProblem, "code" | "data"> & { readonly column?: number }
 
 /**
  * Whether the file's value replaces one that was entered by hand since the last import. It does not, unless the user says so for all such
@@ -14,6 +18,7 @@ export function takesFile<Values>(
   part: string,
   name: string,
   { label, from, to }: Change,
+  { code, data, column }: Reason = { code: "by_hand_stays" },
 ): boolean {
   const field = part as keyof Values & string
   const filled = (value: Shown): Shown => value || { word: "import.blank" }
@@ -26,8 +31,8 @@ export function takesFile<Values>(
     answer = row.ask(field, { ...doubt, data: { name, field: label, from: filled(from), to: filled(to) } })
   }
   if (answer === "byHand") {
-    row.note(field, "by_hand_stays", "warning")
-    row.show(field, [filled(from)])
+    row.note(column === undefined ? field : null, code, "warning", data)
+    if (column !== -1) row.show(field, [filled(from)], column)
   }
   return answer === "fromFile"
 }

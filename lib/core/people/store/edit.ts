@@ -5,6 +5,7 @@ import type { MadeStep } from "@/lib/core/undo-steps/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
+import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { knownPerson } from "../queries/joinable"
 import { keptElsewhere } from "../queries/kept-elsewhere"
@@ -18,10 +19,12 @@ import { isPlaceholder } from "../rules/entry-kind"
 import type { DetailsEdit } from "../rules/former-posts"
 import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
+import { ANSWERED_FIELDS } from "../schema/origins"
 import { inParts } from "./in-parts"
 import { insertParticipation } from "./insert"
 import { keepListed, keepPatch, keepPeople } from "./keep"
 import { writeKeptColumns } from "./kept-columns"
+import { filledFields, forgetOrganiserOrigins, recordOrigins, sourceOf } from "./origins"
 import { participationData, personData } from "./person-data"
 import { type AmbiguousUnit, addRequestedPlaces } from "./placeholders"
 import { askAboutVote } from "./regrouped"
@@ -106,6 +109,7 @@ export async function addParticipant(
   }
   const groupId = values.groupId || null
   const row = await insertParticipation(tx, { eventId, personId: person.id, groupId, ...participationData(values) })
+  await recordOrigins(tx, filledFields(row.id, values), sourceOf(actor), clock.now())
   const subject = { kind: "participation", id: row.id, title: values.name }
   await writeAudit(tx, actor, { eventId, action: "people.create", subject, after: { ...values } })
   // Details that were changed for other events, too, would stay behind.
@@ -191,6 +195,11 @@ export async function patchPeople(
   }
   if (Object.keys(ofParticipation).length > 0)
     await tx.participation.updateMany({ where: { id: { in: ids } }, data: ofParticipation })
+  const answers = changed.flatMap((person) =>
+    ANSWERED_FIELDS.filter((key) => key in patch && patch[key] !== person[key]).map((key) => ({ id: person.id, key })),
+  )
+  if (edit === "undo") await forgetOrganiserOrigins(tx, answers)
+  else await recordOrigins(tx, answers, sourceOf(actor), clock.now())
   const after = { ...rest, ...(groupName === undefined ? {} : { groupId: groupName }) }
   const records = changed.map((person): AuditRecord => {
     const subject = { kind: "participation", id: person.id, title: person.name }

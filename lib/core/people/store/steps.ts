@@ -12,7 +12,7 @@ import { type ChangedDetails, tellOtherEvents } from "./shared-details"
 export const IMPORT_STEPS: StepRules = {
   area: "people",
   namedBy: ["people.import", "people"],
-  only: ["Person", "Participation", "Group", "ImportAnswer", "QuestionAnswer", "Presence"],
+  only: ["Person", "Participation", "Group", "ImportAnswer", "QuestionAnswer", "AnswerOrigin", "Presence"],
   // The waiting list is worked out again.
   spared: { QuestionAnswer: ["isWaiting"], Presence: ["seenVersion"] },
   owning: ["Participation.personId"],

@@ -62,7 +62,7 @@ async function turnPeople(
   if (back.length > 0) return bringBack(tx, actor, eventId, back, removed, action)
   if (changes.every(({ after }) => after === null)) {
     const used = changes.find(({ id }) => people.has(id))
-    if (used && !redo && (await referringTables(tx, "Participation", ids)).length > 0)
+    if (used && !redo && (await referringTables(tx, "Participation", ids)).some((table) => table !== "AnswerOrigin"))
       return refuse({ code: "person_in_use", name: used.name })
     const gone = await removeParticipants(tx, actor, { eventId, ids, isUndo: !redo }, action)
     return gone.ok ? accept(null) : gone

@@ -1,10 +1,11 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
-import { takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
+import { hasGuestList, takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
 import { hasEventBegun } from "@/lib/core/events/rules/under-way"
 import { eventSettings } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
+import { recordOrigins, sourceOf } from "@/lib/core/people/store/origins"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
 import { recordWebhooks } from "@/lib/core/webhooks/store/record"
 import type { Presence } from "@/lib/generated/prisma/client"
@@ -102,6 +103,7 @@ export async function writeAnswer(
   const decided = decideAnswer(before, input.fields, person.category, person.event)
   if (!decided.ok) return decided
   const { receipt, changed } = decided.value
+  if (about.noticeId === null) await recordReplyOrigin(tx, actor, person, about, now)
   const seenVersion =
     input.seenVersion ?? (await tx.planVersion.aggregate({ where: { eventId }, _max: { number: true } }))._max.number
   if (before && !changed) {
@@ -136,6 +138,18 @@ export async function writeAnswer(
   return accept({ eventId, presenceId, changed })
 }
 
+/** What somebody says about the whole event is their reply on its guest list. */
+async function recordReplyOrigin(
+  tx: Tx,
+  actor: Actor,
+  { id, event }: LockedPerson,
+  { meetingId, from }: Pick<Presence, "meetingId" | "from">,
+  now: Date,
+): Promise<void> {
+  if (meetingId === null && from === null && hasGuestList({ ...event, settings: eventSettings.parse(event.settings) }))
+    await recordOrigins(tx, [{ id, key: "reply" }], sourceOf(actor), now)
+}
+
 /** `now` if somebody comes back from leave that has begun. Only the office can take back leave whose time is over. */
 export function returnMoment(actor: Actor, { event }: LockedPerson, row: Row, now: Date): Date | null {
   if (!isAway(receiptStateOf(row))) return null
@@ -147,11 +161,13 @@ export function returnMoment(actor: Actor, { event }: LockedPerson, row: Row, no
 export async function endPresence(
   tx: Tx,
   actor: Actor,
-  { id, eventId, person }: LockedPerson,
-  row: Row,
+  locked: LockedPerson,
+  row: Row & Pick<Presence, "noticeId">,
   now: Date,
   returnedAt: Date | null = null,
 ): Promise<void> {
+  const { id, eventId, person } = locked
+  if (row.noticeId === null) await recordReplyOrigin(tx, actor, locked, row, now)
   await end(tx, eventId, row, now, returnedAt)
   await writeAudit(tx, actor, {
     eventId,

@@ -4,6 +4,7 @@ import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { type Judged, judgeFile } from "@/lib/core/imports/rules/judge"
 import { importerWords } from "@/lib/core/imports/rules/wording"
 import { openQuestions, type Preview } from "@/lib/core/imports/schema/preview"
+import { loadEnteredAnswers } from "@/lib/core/people/queries/origins"
 import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { type Encoded, encodeOutcome } from "@/lib/kernel/encoded"
 import { LOCALES, type Locale } from "@/lib/kernel/locale"
@@ -40,8 +41,10 @@ async function importerFor(tx: Tx, actor: Actor, eventId: string, { cannotAsk = 
         select: { id: true, person: { select: { name: true } } },
       })
   const withoutSex = new Map(lacking.map(({ id, person }) => [id, person.name]))
+  // A unit's link cannot be asked, and its receipt never replaces a standing answer of the person's own.
+  const entered = isLinkHolder(actor) ? undefined : await loadEnteredAnswers(tx, eventId)
   function judge(rows: readonly ReceiptRow[]): Judged<ReplyLine[]> {
-    const { writes, notes } = planReplies(rows, context, kept, cannotAsk, found?.gathering)
+    const { writes, notes } = planReplies(rows, context, kept, cannotAsk, found?.gathering, entered)
     return { writes, notes: [...notes, ...sexNotes(writes, withoutSex)] }
   }
   return { list: RECEIPTS, context, judge }

@@ -1,4 +1,5 @@
 import type { Say } from "next-intl"
+import { takesFile } from "@/lib/core/imports/rules/by-hand"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { sex } from "@/lib/core/imports/rules/kinds/choice"
@@ -6,7 +7,9 @@ import { PersonNames } from "@/lib/core/imports/rules/persons"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { describeOrigin } from "@/lib/core/people/rules/import/changes"
 import { kindOfWord } from "@/lib/core/people/rules/import/words"
+import type { EnteredAnswers, Origin } from "@/lib/core/people/schema/origins"
 import { decideAnswer } from "@/lib/core/presence/rules/answer"
 import { ANSWERS } from "@/lib/core/presence/schema"
 import { type FileNote, listing } from "@/lib/kernel/file-note"
@@ -17,6 +20,7 @@ import { identifyingKept } from "./identifying"
 import { impliedAnswer, impliedNights, nightsOfStay } from "./implied"
 import type { ReceiptContext, ReceiptRow } from "./list"
 import { needsInRemark, type Substitute, substituteIn, withSubstitute } from "./remarks"
+import { answersAgree } from "./replies"
 import { refusedValue } from "./reply-cells"
 import { codeOfMember } from "./sheet"
 
@@ -103,6 +107,25 @@ function changesOf(before: UnitReply, after: UnitReply): Change[] {
 }
 
 /**
+ * False if the file would replace a reply that somebody entered or withdrew, and the user has not chosen that. A person's standing
+ * answer is no such case: the receipt is stored beside it.
+ */
+function replacesReply(row: ReceiptRow, member: UnitMember, given: UnitReply, origin?: Origin): boolean {
+  const { reply, presenceId, standing, name } = member
+  const isWithdrawn = standing === "unanswered"
+  if (!origin || !(isWithdrawn || (reply && presenceId === reply.presenceId && !answersAgree(reply, given))))
+    return true
+  const word = ({ answer }: UnitReply) => ({ word: `unitReceipts.values.${answer}` })
+  const change = {
+    label: { word: "unitReceipts.fields.answer" },
+    from: reply && !isWithdrawn ? word(reply) : "",
+    to: word(given),
+  }
+  const data = { ...describeOrigin(origin), about: "value", heading: "", stored: "" }
+  return takesFile(row, "answer", name, change, { code: "answer_stays", data })
+}
+
+/**
  * The lines of a filled receipt, also those that say nothing new. `kept`: what is stored, by the id of the participation. `cannotAsk`: it is
  * assumed that all attend whom a form without answers lists.
  */
@@ -112,6 +135,7 @@ export function planReplies(
   kept: ReadonlyMap<string, KeptColumns>,
   cannotAsk = false,
   event?: Parameters<typeof decideAnswer>[3],
+  entered?: EnteredAnswers,
 ): Judged<ReplyLine[]> {
   const memberOf = memberFinder(rows, members)
   const substitutes = substitutesOf(rows, members)
@@ -145,6 +169,7 @@ export function planReplies(
     if (seen.size >= MOST_RECEIPT_LINES) return row.note(null, "reply_too_many", "error", { most: MOST_RECEIPT_LINES })
     seen.set(member.id, row.number)
     const { reply, presenceId } = member
+    if (!replacesReply(row, member, read.data, entered?.get(member.id)?.reply)) return row.settle("unchanged")
     const stored = kept.get(member.id) ?? []
     row.kept = joinKept(identifyingKept(row, member, stored), row.kept)
     const changes = reply ? [...changesOf(reply, read.data), ...updateKept(stored, row.kept).changes] : []

@@ -18,5 +18,7 @@ export const importReplies = (actor: Actor, input: ReceiptFile & ConfirmInput, n
     const planned = await plannedReplies(tx, actor, input)
     if (!planned.ok) return planned
     await keepStep(tx, actor, RECEIPT_STEPS, eventId)
-    return confirmImport(tx, actor, planned.value, input, (lines) => writeReplies(tx, actor, { eventId, lines }, now))
+    return confirmImport(tx, actor, planned.value, input, (lines) =>
+      writeReplies(tx, actor, { eventId, lines, isFile: true }, now),
+    )
   })

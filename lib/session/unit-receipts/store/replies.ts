@@ -2,11 +2,13 @@ import type { z } from "zod"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { KEPT_LIMITS, keptColumns } from "@/lib/core/imports/schema/kept"
 import { aboutOfNotice } from "@/lib/core/notices/store/answer"
 import { patchParticipant } from "@/lib/core/people/store/edit"
+import { recordOrigins } from "@/lib/core/people/store/origins"
 import { decideAnswer } from "@/lib/core/presence/rules/answer"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { AnswerFields } from "@/lib/core/presence/schema"
@@ -62,13 +64,13 @@ async function sayForMember(
 }
 
 /** `isTyped`: in the form of one person. */
-type Replies = z.output<typeof repliesInput> & { readonly isTyped?: boolean }
+type Replies = z.output<typeof repliesInput> & { readonly isTyped?: boolean; readonly isFile?: boolean }
 
 /** `takeReplies` in a transaction that has locked the event. */
 export async function writeReplies(
   tx: Tx,
   actor: Actor,
-  { eventId, lines, isTyped }: Replies,
+  { eventId, lines, isTyped, isFile }: Replies,
   now: Date,
 ): Promise<Outcome<number>> {
   const found = await answerableBy(actor, eventId, tx)
@@ -98,6 +100,8 @@ export async function writeReplies(
         ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
         : null
     if (receipt && !receipt.ok) return receipt
+    if (receipt?.value.changed && isFile && hasGuestList(found.event))
+      await recordOrigins(tx, [{ id: participationId, key: "reply" }], "FILE", now)
     const adopted = isSame(reply ? needsOfReply(reply) : {}, needsOfReply(content)) && (reply?.adopted ?? true)
     const data = {
       content,

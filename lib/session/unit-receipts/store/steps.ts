@@ -11,7 +11,7 @@ import type { Tx } from "@/lib/platform/db"
 export const RECEIPT_STEPS: StepRules = {
   area: "units",
   namedBy: ["receipt.import"],
-  only: ["UnitReply", "Presence", "ImportAnswer"],
+  only: ["UnitReply", "Presence", "AnswerOrigin", "ImportAnswer"],
 }
 
 /** Beds, seats and roles have followed such an answer, so only a decision on leave may take it back. */

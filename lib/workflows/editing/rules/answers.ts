@@ -29,8 +29,10 @@ export function findTouched(noted: readonly RowChange[]): Touched | null {
   )
   const optionIds = [...idsIn(of("QuestionAnswer"), "optionId"), ...idsIn(of("QuestionOption"), "id")]
   const participationIds = [...idsIn(leave, "participationId"), ...idsIn(listing, "id")]
+  // A new answer whose wait has been decided already, as in an exchange of places, is not queued again.
+  const decided = new Set(noted.filter(({ was, becomes }) => was && becomes).map(({ was }) => was?.id))
   const newAnswerIds = idsIn(
-    of("QuestionAnswer").filter(({ was }) => !was),
+    of("QuestionAnswer").filter(({ was, becomes }) => !was && !decided.has(becomes?.id)),
     "id",
   )
   return optionIds.length + participationIds.length > 0 ? { optionIds, participationIds, newAnswerIds } : null

@@ -6,6 +6,7 @@ import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
+import { ANSWERED_FIELDS } from "@/lib/core/people/schema/origins"
 import { actorId } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -120,6 +121,7 @@ export async function vacate(
     if (!isCorrection && (isAnnounced || (await hasHeard(tx, [id])))) await tellFormerHolder(writing, id, person.id)
     await tx.participation.update({ where: { id }, data: NO_NEEDS })
     if (!isUndo) await tx.questionAnswer.deleteMany({ where: { ...where, ...DISHES } })
+    await tx.answerOrigin.deleteMany({ where: { ...where, OR: [{ part: { in: [...ANSWERED_FIELDS] } }, DISHES] } })
     await tx.checkInCard.deleteMany({ where })
     await tx.mealChoice.deleteMany({ where })
     await tx.bedNeed.deleteMany({ where })

@@ -37,7 +37,12 @@ async function admit(writing: Writing, entry: Registration): Promise<Outcome<Con
   const fits = reply.guests.length < (await countFreePlaces(tx, event.id))
   const wanted = wantedBy(reply, await loadStrangersForm(tx, event, now))
   const needs = { diet: reply.diet, accessNeeds: reply.accessNeeds }
-  const added = await addNewcomer(writing, { ...entry, ...needs }, { ...wanted, reply: fits ? "COMING" : "WAITING" })
+  const added = await addNewcomer(
+    writing,
+    { ...entry, ...needs },
+    { ...wanted, reply: fits ? "COMING" : "WAITING" },
+    "PERSON",
+  )
   if (!added.ok) return added
   await makeMissingLinks(tx, event.id, [added.value])
   await tx.personalLink.updateMany({ where: { participationId: added.value }, data: { language: entry.language } })

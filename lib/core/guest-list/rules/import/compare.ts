@@ -2,12 +2,14 @@ import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import type { Imported } from "@/lib/core/people/rules/import/changes"
 import { hostInGuestName } from "@/lib/core/people/rules/import/party"
 import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
+import type { EnteredAnswers, Origin } from "@/lib/core/people/schema/origins"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Attendee, GUEST_LIST_LIMITS, type Question, type Reply } from "../../schema"
 import { areSame, valuesOf } from "../answers"
 import { nameGiven } from "../guests"
 import { findPartners, partnerMark } from "../partners"
 import type { AnswerColumn, EventAsks } from "./columns"
+import { replacesEntered, UNKNOWN_ORIGIN } from "./newer"
 import type { RowAnswers } from "./values"
 
 /**
@@ -20,7 +22,13 @@ export type PersonAnswers = Pick<RowAnswers, "reply" | "absentDays" | "guests" |
   partner?: { readonly at?: number; readonly id?: string; readonly formerIds: readonly string[] }
 }
 
-export type Stored = { readonly attendees: readonly Attendee[]; readonly imported: ReadonlyMap<string, Imported> }
+export type Stored = {
+  readonly attendees: readonly Attendee[]
+  readonly imported: ReadonlyMap<string, Imported>
+  readonly entered: EnteredAnswers
+  /** By participation id, the keys of the answers that a file has given. */
+  readonly filed: ReadonlyMap<string, readonly string[]>
+}
 
 /** `rows` are in the order of `people`. */
 type File = {
@@ -34,6 +42,11 @@ const labelsOf = (who?: Attendee, question?: Question): string[] =>
     ? valuesOf(who, question.id).map((value) => question.options.find(({ id }) => id === value)?.label ?? value)
     : []
 
+const textOf = (values: readonly string[]): string => values.toSorted().join("\n")
+
+/** Which stored answer a cell is about. `heading`: of the cell's column. `origin`: it was entered, although it has no origin of its own. */
+type Given = { readonly who?: Attendee; readonly answer?: string; readonly heading: string; readonly origin?: Origin }
+
 const word = (key: string): Shown => ({ word: `guestList.${key}` })
 
 /** The host whom a row without an address names: as its only partner, or in a name such as "Guest of Kate Healy". "" = none. */
@@ -44,12 +57,12 @@ function hostNamedIn({ write: { values } }: PlannedPerson, row?: RowAnswers): st
 }
 
 /**
- * Finds what the file changes, and adds that to the people's preview. A value counts only if the last file had another, so that a
- * repeated file does not overwrite a later answer.
+ * Finds what the file changes, and adds that to the people's preview. A file changes what a file gave, where the last one had another
+ * value. What somebody entered stays, unless the user chooses the file's. A cell that no file has filled says nothing.
  */
 export function compareAnswers(
   { rows, people, columns }: File,
-  { attendees, imported }: Stored,
+  { attendees, imported, entered, filed }: Stored,
   event: EventAsks,
 ): PersonAnswers[] {
   const known = new Map(attendees.map((attendee) => [attendee.id, attendee]))
@@ -63,15 +76,32 @@ export function compareAnswers(
   const partnersOf = findPartners(attendees)
   const inParty = new Set<number>()
   return rows.map((row, at) => {
-    const { write, shown } = people[at] as PlannedPerson
+    const person = people[at] as PlannedPerson
+    const { write, shown } = person
     const before = known.get(write.listed?.id ?? "")
     const earlier: Readonly<Record<string, string | undefined>> = imported.get(write.listed?.id ?? "") ?? {}
     const found: PersonAnswers = { inFile: {}, answers: {} }
-    function isNews(key: string, values: readonly string[], stored: readonly string[], change: Change): boolean {
-      const text = values.toSorted().join("\n")
-      if (text === (earlier[key] ?? "")) return false
-      found.inFile[key] = text
-      if (areSame(values, stored)) return false
+    const headingOf = (...uses: string[]): string => columns.find(({ use }) => uses.includes(use))?.heading ?? ""
+    function isNews(
+      key: string,
+      values: readonly string[],
+      stored: readonly string[],
+      change: Change,
+      { who, answer = "", heading, ...about }: Given,
+    ): boolean {
+      const text = textOf(values)
+      const isRepeated = text === (earlier[key] ?? "")
+      if (!isRepeated) found.inFile[key] = text
+      // An answer without any origin, as in an event file, was entered if the last file had another.
+      const isUnexplained = who && !filed.get(who.id)?.includes(answer) && textOf(stored) !== (earlier[key] ?? "")
+      const origin =
+        entered.get(who?.id ?? "")?.[answer] ?? about.origin ?? (isUnexplained ? UNKNOWN_ORIGIN : undefined)
+      if (areSame(values, stored) || (isRepeated && (!origin || text === ""))) return false
+      if (origin && !replacesEntered(person, change, origin, heading)) {
+        // The file's value was not taken, so an emptied cell is asked about again.
+        delete found.inFile[key]
+        return false
+      }
       if (before) shown.push(change)
       return true
     }
@@ -81,12 +111,29 @@ export function compareAnswers(
       from: word(`reply.${before?.reply ?? "NONE"}`),
       to: word(`reply.${to}`),
     })
-    if (row.reply && isNews("reply", given(row.reply), given(before?.reply), ofReply(row.reply)))
+    // A guest without a reply of their own has their host's.
+    const hostReply =
+      before?.followsHost && before.reply !== "COMING" ? entered.get(before.guestOfId ?? "")?.reply : undefined
+    const hasOwnReply = !before?.followsHost || entered.get(before.id)?.reply !== undefined
+    const replied = {
+      who: hasOwnReply ? before : undefined,
+      answer: "reply",
+      origin: hostReply,
+      heading: headingOf("reply"),
+    }
+    if (row.reply && isNews("reply", given(row.reply), given(before?.reply), ofReply(row.reply), replied))
       found.reply = row.reply
     const coming = (absent: readonly string[] = []): string =>
       event.days.flatMap(({ iso }) => (absent.includes(iso) ? [] : iso)).join(" ")
     const ofDays = { label: word("columns.days"), from: coming(before?.absentDays), to: coming(row.absentDays) }
-    if (row.absentDays && isNews("days", row.absentDays, before?.absentDays ?? [], ofDays))
+    if (
+      row.absentDays &&
+      isNews("days", row.absentDays, before?.absentDays ?? [], ofDays, {
+        who: before,
+        answer: "days",
+        heading: headingOf("days"),
+      })
+    )
       found.absentDays = row.absentDays
     if (tickets && found.inFile.days) found.inFile.daysHeading = tickets.heading
     for (const { heading, question, use } of columns) {
@@ -95,7 +142,13 @@ export function compareAnswers(
       const text = (own: readonly string[]): Shown => (use === "YES_NO" && own[0] ? word(own[0]) : own.join("; "))
       if (
         labels &&
-        isNews(`answer ${heading}`, labels, stored, { label: heading, from: text(stored), to: text(labels) })
+        isNews(
+          `answer ${heading}`,
+          labels,
+          stored,
+          { label: heading, from: text(stored), to: text(labels) },
+          { who: before, answer: question?.id, heading },
+        )
       )
         found.answers[heading] = labels
     }
@@ -127,15 +180,28 @@ export function compareAnswers(
     const marked = (own: readonly string[]): string[] => own.map((name, nth) => name || `+${nth + 1}`)
     const ofGuests = { label: word("columns.guests"), from: marked(party).join("; "), to: marked(names).join("; ") }
     const speaksOfGuests = row.guests !== undefined || earlier.guestsInName !== undefined
-    if (speaksOfGuests && !before?.guestOfId && isNews("guests", marked(names), marked(party), ofGuests))
+    // Guests are also renamed and removed as people of the list. Those with rows of their own are in no cell.
+    const withRows = (parties.get(before?.id ?? "") ?? []).filter(({ id }) => imported.get(id)?.name).map(nameGiven)
+    const inCell = (own: readonly string[]): string => textOf(own.filter((name) => name && !withRows.includes(name)))
+    const isEdited =
+      inCell(marked(party.filter((name) => !withRows.includes(name)))) !== inCell(earlier.guests?.split("\n") ?? [])
+    const ofParty = {
+      origin: entered.get(before?.id ?? "")?.guests ?? (isEdited ? UNKNOWN_ORIGIN : undefined),
+      heading: headingOf("guests"),
+    }
+    if (speaksOfGuests && !before?.guestOfId && isNews("guests", marked(names), marked(party), ofGuests, ofParty))
       found.guests = names
     const guestMeals = (row.guestMeals ?? []).slice(0, names.length).map((meals, nth) => {
+      // The dishes of a guest whom the party does not take are nobody's.
+      if (!found.guests && ofParty.origin && names[nth] !== "" && names[nth] !== party[nth]) return {}
       const changed = Object.entries(meals).filter(([meal, labels]) => {
         const own = nth === 0 ? columns.find(({ mealHeading }) => mealHeading === meal) : undefined
         const label = own?.heading ?? `${meal} +${nth + 1}`
         const { question } = own ?? columns.find(({ heading }) => heading === meal) ?? {}
-        const stored = labelsOf(parties.get(before?.id ?? "")?.[nth], question)
-        return isNews(`answer ${label}`, labels, stored, { label, from: stored.join(), to: labels.join() })
+        const guest = parties.get(before?.id ?? "")?.[nth]
+        const stored = labelsOf(guest, question)
+        const dish = { who: guest, answer: question?.id, heading: label }
+        return isNews(`answer ${label}`, labels, stored, { label, from: stored.join(), to: labels.join() }, dish)
       })
       return Object.fromEntries(changed)
     })

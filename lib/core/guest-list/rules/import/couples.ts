@@ -19,7 +19,7 @@ type File = {
  */
 export function compareCouples(
   { rows, people, found }: File,
-  { attendees, imported }: Stored,
+  { attendees, imported, entered }: Stored,
   eventId: string,
   ask: Ask,
 ): PartnerChange[] {
@@ -40,6 +40,8 @@ export function compareCouples(
     for (const { row } of [first, second])
       row.problems.splice(0, row.problems.length, ...row.problems.filter(({ code }) => code !== "email_twice"))
     if ([first, second].every(({ id }) => imported.get(id)?.couple)) return []
+    // A shared address is only a hint, and whom somebody comes with has been entered.
+    if ([first, second].some(({ id }) => entered.get(id)?.partner)) return []
     for (const { at } of [first, second]) Object.assign(found[at]?.inFile ?? {}, { couple: "yes" })
     if (partnersOf(first.id).some(({ id }) => id === second.id)) return []
     return [first, second].map((own): PartnerChange => {

@@ -4,6 +4,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { GUEST_LIST_LIMITS } from "../../schema"
 import { findPartners, type PartnerChange, partnerMark, relink, spellingKey } from "../partners"
 import type { PersonAnswers, Stored } from "./compare"
+import { replacesEntered } from "./newer"
 import { partyKey } from "./party-column"
 import type { RowAnswers } from "./values"
 
@@ -110,13 +111,30 @@ function changesOfHosts({ rows, found }: File, members: readonly Member[], { imp
 export function compareParties(file: File, stored: Stored): PartnerChange[] {
   if (file.rows.every(({ party, host }) => party === undefined && host === undefined)) return []
   const members = membersOf(file, stored)
-  const changes = [...changesOfValues(file, members), ...changesOfHosts(file, members, stored)]
-  const lookups = [findPartners(members), findPartners(relink(members, changes))]
-  for (const [at, { shown }] of file.people.entries()) {
-    const [before = [], after = []] = lookups.map((partnersOf) => partnersOf(members[at]?.id ?? ""))
-    if (before.length === after.length && before.every(({ id }) => after.some((other) => other.id === id))) continue
-    const [from = "", to = ""] = [before, after].map((partners) => partners.map(({ name }) => name).join("; "))
-    shown.push({ label: { word: "guestList.columns.partner" }, from, to })
+  const partnersBefore = findPartners(members)
+  /** For each row whose partners these changes alter: the change for the preview, and whether it replaces what they had. */
+  function effectsOf(changes: readonly PartnerChange[]) {
+    const partnersAfter = findPartners(relink(members, changes))
+    return file.people.flatMap((person, at) => {
+      const id = members[at]?.id ?? ""
+      const [before, after] = [partnersBefore(id), partnersAfter(id)]
+      const keepsAll = before.every((partner) => after.some((other) => other.id === partner.id))
+      if (keepsAll && before.length === after.length) return []
+      const [from = "", to = ""] = [before, after].map((partners) => partners.map(({ name }) => name).join("; "))
+      const change = { label: { word: "guestList.columns.partner" }, from, to }
+      return [{ id, at, person, change, replaces: !keepsAll || before.length === 0 }]
+    })
   }
+  const wanted = [...changesOfValues(file, members), ...changesOfHosts(file, members, stored)]
+  const staying = effectsOf(wanted).filter(({ id, person, change, replaces }) => {
+    const origin = stored.entered.get(id)?.partner
+    return origin && replaces && !replacesEntered(person, change, origin, file.heading ?? "")
+  })
+  for (const { at } of staying) for (const key of ["party", "host"]) delete file.found[at]?.inFile[key]
+  const stayingIds = new Set(staying.map(({ id }) => id))
+  const changes = wanted.filter(({ id, partnerId = "", formerIds }) =>
+    [id, partnerId, ...formerIds].every((other) => !stayingIds.has(other)),
+  )
+  for (const { person, change } of effectsOf(changes)) person.shown.push(change)
   return changes
 }

@@ -3,6 +3,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { Attendee } from "../../schema"
 import { findPartners, partnerMark, spellingKey } from "../partners"
 import type { PersonAnswers, Stored } from "./compare"
+import { replacesEntered } from "./newer"
 import type { RowAnswers } from "./values"
 
 /** Somebody whom a cell can name. `at`: their position in the file. `id`: they are on the list. `names`: whom their row names. */
@@ -73,14 +74,15 @@ type File = {
 /** Adds the changes of partners to `found` and to the preview. A name counts only if the last file had another. */
 export function comparePartners(
   { rows, people, mayClear }: File,
-  { attendees, imported }: Stored,
+  { attendees, imported, entered }: Stored,
   found: readonly PersonAnswers[],
 ): void {
   if (rows.every(({ guests }) => guests === undefined)) return
   const partnersOf = findPartners(attendees)
   const named = findNamed(rows, people, found, attendees)
   const namedBy = new Map(people.map(({ write }, at) => [write.listed?.id, named[at]]))
-  for (const [at, { write, shown }] of people.entries()) {
+  for (const [at, person] of people.entries()) {
+    const { write, shown } = person
     const [partner, ...further] = named[at] ?? []
     const isMutual = named[at]?.every((other) => named[other.at ?? -1]?.some((back) => back.at === at))
     const names = rows[at]?.guests
@@ -98,11 +100,17 @@ export function comparePartners(
     const leaves = partner || before.some((other) => partnerMark(other.name) === earlier)
     const former = before.filter((other) => leaves && !namedBy.get(other.id)?.some((back) => back.id === id))
     if (!partner && former.length === 0) continue
-    own.partner = { at: partner?.at, id: partner?.id, formerIds: former.map((other) => other.id) }
-    shown.push({
+    const change = {
       label: { word: "guestList.columns.partner" },
       from: former.map(({ name }) => name).join("; "),
       to: (named[at] ?? []).map(({ name }) => name).join("; "),
-    })
+    }
+    const origin = entered.get(id)?.partner ?? entered.get(partner?.id ?? "")?.partner
+    if (origin && !replacesEntered(person, change, origin, "")) {
+      delete own.inFile.partner
+      continue
+    }
+    own.partner = { at: partner?.at, id: partner?.id, formerIds: former.map((other) => other.id) }
+    shown.push(change)
   }
 }

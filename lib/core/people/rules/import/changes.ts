@@ -3,10 +3,13 @@ import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import type { Shown } from "@/lib/core/imports/schema/preview"
 import type { ListedPerson, PersonValues } from "../../schema"
 import { BLANK_PERSON, type FieldName, fieldOf } from "../../schema/fields"
+import type { Origin } from "../../schema/origins"
 import { type Entry, NEEDS } from "./entry"
 
 /** What the newest imported list said of a person, field by field as text. A field it did not have is missing. */
 export type Imported = Readonly<Record<string, string>>
+
+type Entered = Readonly<Record<string, Origin | undefined>>
 
 const asText = (value: PersonValues[FieldName]): string => (value === null ? "" : String(value))
 
@@ -39,13 +42,16 @@ export function changesOf(
   person: ListedPerson,
   { row, values, given, namesDiet }: Entry,
   imported: Imported,
+  entered: Entered,
   isTaken: (change: FieldChange) => boolean,
 ): FieldChange[] {
   const differing = (fields: readonly FieldName[]): FieldChange[] =>
     fields
       .map((field) => ({ field, from: asText(person[field]), to: asText(values[field]) }))
       .filter(({ field, from, to }) => from !== to && !((field === "sex" || field === "ethnicity") && to === ""))
-      .filter((change) => !isByHand(person, imported, change.field) || isTaken(change))
+      // A cell that no file has ever filled says nothing against an answer.
+      .filter(({ field, to }) => !entered[field] || to !== "" || Boolean(imported[field]))
+      .filter((change) => !(entered[change.field] || isByHand(person, imported, change.field)) || isTaken(change))
   const ofRemark = NEEDS.filter(
     (field) => given.has(field) && !row.hasColumn(field) && !(namesDiet && field === "diet"),
   )
@@ -55,15 +61,25 @@ export function changesOf(
     : changes
 }
 
+/** The values with which the preview says why an answer stays. */
+export const describeOrigin = ({ source, day }: Origin): Record<string, string> => ({ source, day: day || "none" })
+
 /** Whether the file's value replaces one that was entered by hand. `words`: as the list declares it. */
 export const takesFromFile = (
   { row }: Entry,
   person: ListedPerson,
   { field, from, to }: FieldChange,
   words: string,
+  origin?: Origin,
 ): boolean =>
-  takesFile(row, field, person.name, {
-    label: { word: `${words}.${field}` },
-    from: shownValue(field, from),
-    to: shownValue(field, to),
-  })
+  takesFile(
+    row,
+    field,
+    person.name,
+    {
+      label: { word: `${words}.${field}` },
+      from: shownValue(field, from),
+      to: shownValue(field, to),
+    },
+    origin && { code: "answer_stays", data: { ...describeOrigin(origin), about: "value", heading: "", stored: "" } },
+  )

@@ -7,6 +7,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import type { ListedPerson, PersonValues } from "../../schema"
+import type { FieldName } from "../../schema/fields"
 import { hasLeftList, stillListed } from "../entry-kind"
 import { type Imported, saidBy } from "./changes"
 import type { PersonRow } from "./columns"
@@ -73,6 +74,16 @@ function takesUsedNumber(numbers: ReadonlyMap<PersonWrite, number>, existing: re
   )
 }
 
+/** The file has emptied the cell of an entered answer, which stays. Such a file does not count as the last, so the next asks again. */
+const isLeftFilled = (
+  { listed, values, changes }: PersonWrite,
+  field: FieldName,
+  { entered }: ImportSituation,
+): boolean =>
+  values[field] === "" &&
+  entered?.get(listed?.id ?? "")?.[field] !== undefined &&
+  changes.every((change) => change.field !== field)
+
 /** Those who had left the list, and whom the file puts back. */
 export const returningIn = (writes: readonly PersonWrite[]): ListedPerson[] =>
   writes.flatMap(({ listed }) => (listed && hasLeftList(listed) ? [listed] : []))
@@ -104,7 +115,7 @@ export function planEventPeople(
   const writes = people.map(({ entry: { values, given, sortAs }, write }): PlaceWrite => {
     const own = Math.min(numbers.get(write) ?? write.listed?.listNumber ?? ++last, 99_999)
     return {
-      said: saidBy(values, given),
+      said: saidBy(values, new Set([...given].filter((field) => !isLeftFilled(write, field, situation)))),
       listNumber: own === write.listed?.listNumber ? null : own,
       ...(sortAs && { sortAs }),
       ...write,

@@ -7,6 +7,7 @@ import { chooseSpelling, comparePeople } from "@/lib/core/names/rules/same-perso
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { GroupRow, ListedPerson, PersonValues } from "../../schema"
 import { type FieldName, PERSON_FIELDS } from "../../schema/fields"
+import type { EnteredAnswers } from "../../schema/origins"
 import { stillListed } from "../entry-kind"
 import { keepDuties, keepUnit, markUnlisted, showTaken, withoutPlaces } from "./beside"
 import { changesOf, type FieldChange, type Imported, shownValue, takesFromFile } from "./changes"
@@ -37,6 +38,7 @@ export type ImportSituation = {
   readonly existing: readonly ListedPerson[]
   /** What the newest imported list said, by the ids of `existing`. */
   readonly imported: ReadonlyMap<string, Imported>
+  readonly entered?: EnteredAnswers
   /** The ids of substitutes and guests, whom no file is expected to name. */
   readonly substitutes?: ReadonlySet<string>
   /** Those whom only the programme names. They are not among `existing`, and a row with their name takes their place. */
@@ -124,12 +126,14 @@ function planPerson({ entry, listed, known, speaker }: Found, situation: ImportS
   if (stored) entry.values.name = chooseSpelling(stored.name, entry.values.name, entry.values.name)
   if (stored && stored.email.toLowerCase() === entry.values.email.toLowerCase()) entry.values.email = stored.email
   const values = known && keepsName(known, entry.values) ? { ...entry.values, name: known.name } : entry.values
+  const entered = situation.entered?.get(listed?.id ?? "") ?? {}
   const differing = listed
     ? changesOf(
         listed,
         entry,
         imported.get(listed.id) ?? {},
-        (change) => mayWrite(change) && takesFromFile(entry, listed, change, words),
+        entered,
+        (change) => mayWrite(change) && takesFromFile(entry, listed, change, words, entered[change.field]),
       )
     : known
       ? renewed(known, values, replacesUnit(entry, known))
