@@ -69,13 +69,22 @@ export async function StalePanel({ eventId, zone, version, sheet, small }: Props
                   {[what, printVariant({ t }, print)].filter(Boolean).join(" ")}
                 </Badge>
                 <span className="min-w-0 flex-1 basis-72 text-[14px]">
-                  {t(isOfTables ? "reprint.tables" : small ? "reprint.smallSheet" : "reprint.sheet", {
-                    time: momentLabel(print.createdAt, zone, locale),
-                    source: printSource(t, print),
-                    people,
-                    names: names.join(t("comma")),
-                    more: people > names.length ? "yes" : "no",
-                  })}
+                  {t(
+                    people === 0
+                      ? "reprint.details"
+                      : isOfTables
+                        ? "reprint.tables"
+                        : small
+                          ? "reprint.smallSheet"
+                          : "reprint.sheet",
+                    {
+                      time: momentLabel(print.createdAt, zone, locale),
+                      source: printSource(t, print),
+                      people,
+                      names: names.join(t("comma")),
+                      more: people > names.length ? "yes" : "no",
+                    },
+                  )}
                   {earlier > 0 ? <span className="text-ink-2"> {t("reprint.earlier", { count: earlier })}</span> : null}
                 </span>
                 <PrintLinks what="" opens={opens} links={[{ what, ...again }]} />

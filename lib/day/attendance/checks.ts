@@ -23,16 +23,28 @@ import { asWearers, badgeMark } from "./rules/badges"
 import { quorumOf } from "./rules/quorum"
 
 /** `open`: meetings at which people were checked in, and which are not closed. */
-export type DayFacts = { readonly mandates: readonly DatedMandate[]; readonly open: readonly string[] }
+export type DayFacts = {
+  readonly mandates: readonly DatedMandate[]
+  readonly open: readonly string[]
+  /** The ids of those whose badge shows other days than it would now. */
+  readonly redatedBadges?: readonly string[]
+}
 /** Minutes after its planned end by which a meeting should have been closed. */
 const CLOSED_WITHIN = 120
 
 type Part = PlanPart & SaidPart & EventPart & NowPart & { readonly day: DayFacts; readonly list: ListFacts }
 
+/** True if somebody's printed badge shows what it would now. */
+export const hasCurrentBadge = (
+  person: Parameters<typeof badgeMark>[0] & { readonly id: string },
+  { badges }: ListFacts,
+  { redatedBadges }: DayFacts,
+): boolean => badges[person.id] === badgeMark(person) && !redatedBadges?.includes(person.id)
+
 /** Nobody, as long as no badges were printed. */
-const withWrongBadge = ({ plan, event, list: { badges } }: Part): Participant[] =>
-  Object.keys(badges).length > 0
-    ? asWearers(plan.participants, plan.meetings, event).filter((person) => badges[person.id] !== badgeMark(person))
+const withWrongBadge = ({ plan, event, day, list }: Part): Participant[] =>
+  Object.keys(list.badges).length > 0
+    ? asWearers(plan.participants, plan.meetings, event).filter((person) => !hasCurrentBadge(person, list, day))
     : []
 
 export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event", "now", "day", "list"], {

@@ -12,7 +12,7 @@ const reads = { MandateChange: "all", Register: ["meetingId", "endedAt"] } as co
 function facts(
   { MandateChange, Register }: RowsRead<Source, typeof reads>,
   { plan }: PlanPart,
-  inDirectory: DayFacts["mandates"] = [],
+  { mandates: inDirectory, redatedBadges }: Omit<DayFacts, "open"> = { mandates: [] },
 ): { day: DayFacts } {
   const deputies = new Set(
     plan.participants.filter((person) => person.category === "DEPUTY" && !isPlaceholder(person)).map(({ id }) => id),
@@ -25,6 +25,7 @@ function facts(
           .map((row) => dated(row, "at")),
         ...inDirectory,
       ],
+      ...(redatedBadges?.length && { redatedBadges }),
       open: Register.filter(({ endedAt }) => endedAt === null).map(({ meetingId }) => meetingId),
     },
   }

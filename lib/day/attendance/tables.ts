@@ -16,6 +16,7 @@ import {
   perhaps,
   personal,
   prose,
+  someText,
   spared,
   texts,
   whole,
@@ -85,7 +86,7 @@ export const attendanceTables = {
     basis: prose(),
   }),
   PrintedBadge: recordTable(
-    { participationId: of("Participation"), mark: code(named) },
+    { participationId: of("Participation"), mark: code(named), days: code(someText) },
     {
       key: ["participationId"],
     },

@@ -2,7 +2,7 @@ import { detailChecks } from "@/lib/core/findings/rules/details"
 import { defineChecks } from "@/lib/core/findings/rules/find"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { type StagePart, stagesWithin } from "@/lib/seating/checks"
-import type { ProgrammeKind } from "./rules/printed/outdated"
+import type { ProgrammeKind } from "./rules/printed/values"
 import type { StalePrints } from "./schema/printed"
 
 /** Printed cards and lists that differ from the latest approved or published plan. Lists alone are a warning. */

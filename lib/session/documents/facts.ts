@@ -12,7 +12,15 @@ import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import type { itineraryTables } from "@/lib/session/itineraries/tables"
 import type { PaperFacts } from "./checks"
 import type { DocumentWords } from "./rules/paper"
-import { COMPARED_KINDS, countedStale, staleAmong, staleSince } from "./rules/printed/outdated"
+import {
+  COMPARED_KINDS,
+  countedStale,
+  printedMeetings,
+  type StaleMeeting,
+  type StaleWhole,
+  staleByPlan,
+  staleSince,
+} from "./rules/printed/outdated"
 import { printedFormat, type StalePrints } from "./schema/printed"
 import type { documentTables } from "./tables"
 
@@ -29,7 +37,7 @@ const newestFirst = ({ PrintRecord }: PrintRows): PrintRows["PrintRecord"] =>
   sortedBy(PrintRecord, ({ createdAt, id }) => [millisecondsOf(createdAt), id]).reverse()
 
 /** The newest version if anything was printed, and for each of `COMPARED_KINDS` the older one from which it was printed last. */
-export function comparedVersions(rows: PrintRows): Record<string, Version | undefined> {
+function comparedVersions(rows: PrintRows): Record<string, Version | undefined> {
   const records = newestFirst(rows)
   const newest = records.length > 0 ? sortedBy(rows.PlanVersion, ({ number }) => [number]).at(-1) : undefined
   const printedFrom = (kind: string): Version | undefined => {
@@ -41,7 +49,9 @@ export function comparedVersions(rows: PrintRows): Record<string, Version | unde
 
 const planInRow = oncePer(({ snapshot }: Version): PlanSnapshot => planFormat.open(snapshot))
 
-/** `plans`: those of `comparedVersions` by their numbers. A server keeps them in memory, because each may weigh megabytes. */
+export type OutdatedPrints = { readonly meetings: readonly StaleMeeting[]; readonly whole: StaleWhole | null }
+
+/** `known`: what an installation has found. The prints of an event file are compared with its versions alone. */
 function facts(
   rows: PrintRows,
   {
@@ -53,17 +63,25 @@ function facts(
     now,
     event,
   }: EventPart & SeatingFacts & WordsPart & PlanPart & ClosedPart & NowPart,
-  plans?: ReadonlyMap<number, PlanSnapshot | null>,
+  known?: OutdatedPrints,
 ): { prints: readonly StalePrints[]; papers: PaperFacts } {
   const records = newestFirst(rows).map((row) => ({
     ...dated(row, "createdAt"),
     contents: row.contents === null ? null : printedFormat.open(row.contents),
   }))
-  const planOf = (version: Version): PlanSnapshot => plans?.get(version.number) ?? planInRow(version)
-  const { newest, ...older } = comparedVersions(rows)
-  const published = newest ? { ...dated(newest, "publishedAt"), plan: planOf(newest) } : null
-  const printed = (kind: string): PlanSnapshot | undefined => older[kind] && planOf(older[kind])
-  const whole = published && staleSince(printed, published.plan, documentWords, assemblyOf(event))
+  function compareWithVersions(): OutdatedPrints {
+    const { newest, ...older } = comparedVersions(rows)
+    const published = newest ? { ...dated(newest, "publishedAt"), plan: planInRow(newest) } : null
+    const printed = (kind: string): PlanSnapshot | undefined => older[kind] && planInRow(older[kind])
+    const endedIds = endedMeetingIds({ plan, closedIds, now })
+    return {
+      meetings: printedMeetings(records, published, releases)
+        .map((meeting) => staleByPlan(meeting, documentWords, endedIds.includes(meeting.meetingId)))
+        .filter((meeting) => meeting !== null),
+      whole: published && staleSince(printed, published.plan, documentWords, assemblyOf(event)),
+    }
+  }
+  const { meetings, whole } = known ?? compareWithVersions()
   const cards = records.flatMap(({ kind, meetingId }) => (kind === "name-cards" && meetingId) || [])
   const withoutCard = stages.flatMap(({ meetingId, rostrum }) => {
     const own = records.filter((record) => record.meetingId === meetingId)
@@ -75,9 +93,7 @@ function facts(
     return rostrum.filter(({ id }) => !ids.has(id)).map(({ id }) => ({ meetingId, id }))
   })
   return {
-    prints: staleAmong(records, published, releases, documentWords, endedMeetingIds({ plan, closedIds, now })).map(
-      countedStale,
-    ),
+    prints: meetings.map(countedStale),
     papers: {
       withCards: [...new Set(cards)],
       withoutCard,

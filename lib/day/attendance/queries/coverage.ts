@@ -5,21 +5,24 @@ import type { ListFacts } from "@/lib/core/people/checks"
 import type { Participant } from "@/lib/core/people/schema"
 import { byId } from "@/lib/kernel/tables/rows"
 import { wordsFor } from "@/lib/platform/messages"
-import { asWearers, badgeMark } from "../rules/badges"
+import { type DayFacts, hasCurrentBadge } from "../checks"
+import { asWearers } from "../rules/badges"
 
 const say = wordsOf("coverage")
 type Facts = {
   readonly list: ListFacts
+  readonly day: DayFacts
   readonly participants: readonly Participant[]
   readonly meetings: readonly MeetingPlan[]
 }
 
 /** An event of which no badge was printed uses none. */
-function read({ event, locale }: CoverageInput, { list: { badges }, participants, meetings }: Facts): Covered {
+function read({ event, locale }: CoverageInput, { list, day, participants, meetings }: Facts): Covered {
+  const { badges } = list
   const people = byId(Object.keys(badges).length > 0 ? asWearers(participants, meetings, event) : [])
   const coverOf = (id: string): Cover => {
     const person = people.get(id)
-    return !person ? "none" : badges[id] === badgeMark(person) ? "has" : "hole"
+    return !person ? "none" : hasCurrentBadge(person, list, day) ? "has" : "hole"
   }
   const t = wordsFor(locale, "coverage")
   return {

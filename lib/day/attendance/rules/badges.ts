@@ -42,6 +42,12 @@ export const byGroup = <Person extends Pick<Participant, "groupId" | "groupPosit
     (a, b) => Number(a.groupId === null) - Number(b.groupId === null) || a.groupPosition - b.groupPosition,
   )
 
+/** Of the event's days, those that somebody's badge shows. */
+export function daysOnBadge(days: readonly string[], absentDays: readonly string[] = []): readonly string[] {
+  const own = days.filter((day) => !absentDays.includes(day))
+  return own.length > 0 ? own : days
+}
+
 /** The event's dates, or the days of somebody who comes on only some of them. */
 export function badgeDays(
   event: EventHead,
@@ -50,8 +56,8 @@ export function badgeDays(
   locale: Locale,
 ): string {
   const days = eventDays(event).map(({ iso }) => iso)
-  const own = days.filter((day) => !absentDays.includes(day))
-  if (own.length < days.length && own.length > 0)
+  const own = daysOnBadge(days, absentDays)
+  if (own.length < days.length)
     return t("badgeDays", {
       days: listed(
         own.map((day) => dayLabel(new Date(day), "UTC", locale)),
@@ -63,5 +69,5 @@ export function badgeDays(
   return days.length === 1 ? officialDate(from, "UTC", locale) : dayRange(from, to, "UTC", locale).join(" – ")
 }
 
-/** Changes when the badge has to be printed again. */
+/** Changes with the words on the badge. Its days are compared apart. */
 export const badgeMark = (person: Wearer): string => fingerprint(JSON.stringify(badgeFace(person)))

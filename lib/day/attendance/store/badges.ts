@@ -7,17 +7,13 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf, eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
-import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
-import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { strokeOrder } from "@/lib/core/people/rules/name-order"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
-import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { isHere, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import type { UserActor } from "@/lib/kernel/actor"
-import type { Locale } from "@/lib/kernel/locale"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -27,11 +23,10 @@ import type { BadgeSheets, BadgeStock } from "@/lib/session/documents/schema/bad
 import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadUnlistedHolderIds } from "@/lib/session/shifts/queries/desk"
-import { asWearers, badgeDays, badgeFace, badgeMark, byGroup } from "../rules/badges"
+import { loadOtherDays } from "../queries/badge-days"
+import { asWearers, badgeDays, badgeFace, badgeMark, byGroup, daysOnBadge } from "../rules/badges"
 import { checkInCode } from "../rules/codes"
-import { findOtherDays } from "../rules/desk-day"
 import type { attendancePaperInput } from "../schema/inputs"
 
 type BadgeChoices = Pick<z.output<typeof attendancePaperInput>, "person" | "stock" | "order">
@@ -50,23 +45,6 @@ async function layOut(
   if (isCongress && stock === "86x56" && !logo && !palette) return { kind: "badges", event: event.title, badges }
   const brand = { logo, palette: palette ?? paletteOf(isCongress ? SEAL_RED : "") }
   return { kind: "badgeSheets", event: event.title, ...layOutBadges(stock), brand, badges }
-}
-
-/** By participation id, the days on which the front desk does not expect these people. */
-async function loadOtherDays(
-  event: EventHead,
-  presence: Presence,
-  ids: readonly string[] | undefined,
-  locale: Locale,
-): Promise<Map<string, string[]>> {
-  if (!hasGuestList(event)) return new Map()
-  const plan = (await latestPublished(db(), event.id))?.snapshot
-  const otherDaysOf = findOtherDays(
-    { plan, drafted: new Map(), questions: await loadQuestions(db(), event.id), presence },
-    eventDays(event).map(({ iso }) => iso),
-    wordsFor(locale, "guestList"),
-  )
-  return new Map((await loadAttendees(db(), event.id, ids)).map((person) => [person.id, otherDaysOf(person)]))
 }
 
 /** Badges with the check-in code of everybody, helpers too, who is not away for the rest of the event, or of one person. Only for those who may issue links; missing ones are made. */
@@ -92,7 +70,7 @@ export async function printBadges(
   const links = await linkTokensFor(actor, eventId, ids)
   if (!links.ok) return links
   const tokens = new Map(links.value.map((link) => [link.participationId, link.path.slice(linkPath("").length)]))
-  const absentDays = await loadOtherDays(event, presence, only ? ids : undefined, when.locale)
+  const absentDays = await loadOtherDays(db(), event)
   const t = wordsFor(when.locale, "attendance")
   const badges = await Promise.all(
     people.map(async (person) => {
@@ -110,9 +88,12 @@ export async function printBadges(
     }),
   )
   const report = { title: t("paper.badges"), subtitle: "", blocks: [await layOut(event, stock, badges)] }
+  const all = eventDays(event).map(({ iso }) => iso)
+  const days = ids.map((id) => daysOnBadge(all, absentDays.get(id)).join(" "))
   // The join leaves out whoever was taken off the list meanwhile.
   const onceMade = () => db().$executeRaw`
-    INSERT INTO "PrintedBadge" SELECT id, mark FROM unnest(${ids}::text[], ${people.map(badgeMark)}::text[]) AS made(id, mark)
-    JOIN "Participation" USING (id) ON CONFLICT ("participationId") DO UPDATE SET mark = excluded.mark`
+    INSERT INTO "PrintedBadge" ("participationId", mark, days)
+    SELECT id, mark, days FROM unnest(${ids}::text[], ${people.map(badgeMark)}::text[], ${days}::text[]) AS made(id, mark, days)
+    JOIN "Participation" USING (id) ON CONFLICT ("participationId") DO UPDATE SET mark = excluded.mark, days = excluded.days`
   return handOutReport(actor, event, { report, people: ids, onceMade }, when)
 }

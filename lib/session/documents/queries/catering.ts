@@ -6,7 +6,7 @@ import type { ListedPerson } from "@/lib/core/people/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept } from "@/lib/kernel/outcome"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { cateringList, withLateGuests } from "../rules/catering"
 import { printedFormat } from "../schema/printed"
@@ -15,9 +15,9 @@ import { type PlanToPrint, planToPrint } from "./plan"
 type People = readonly (ListedPerson & { readonly meal?: string })[]
 
 /** The people of an event with their needs, and with the dish that they have chosen for a session. Callers check permissions. */
-export async function loadDiners(eventId: string, meetingId: string): Promise<People> {
-  const meals = await loadMeals(db(), eventId, meetingId)
-  return (await listedPeople(eventId)).map((person) => Object.assign(person, { meal: meals.get(person.id) }))
+export async function loadDiners(eventId: string, meetingId: string, tx: Tx = db()): Promise<People> {
+  const meals = await loadMeals(tx, eventId, meetingId)
+  return (await listedPeople(eventId, tx)).map((person) => Object.assign(person, { meal: meals.get(person.id) }))
 }
 
 /** One hash of the whole list, whatever language it is printed in. Null when the plan has no such meeting. */

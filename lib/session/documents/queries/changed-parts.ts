@@ -7,7 +7,7 @@ import { changesToList, postsPrinted, staleCards } from "../rules/printed/stale-
 import { translateCards } from "../rules/printed/worded"
 import type { DocumentInput } from "../schema"
 import type { CardFact, LoadOrderedCards, StaleCards } from "../schema/cards"
-import { loadMealChoiceTimes } from "./diners"
+import { type LoadPaper, loadPapersOf } from "./present-values"
 import { printedRecords } from "./prints"
 import { staleWhole } from "./stale-whole"
 
@@ -29,6 +29,7 @@ export type Cards = { ask: DocumentInput; stale: StaleCards | undefined; facts: 
 export async function cardsToPrint(
   paper: Paper,
   kept: Paper,
+  loadPaper: LoadPaper,
   asked: DocumentInput,
   loadOrdered?: LoadOrderedCards,
 ): Promise<Cards> {
@@ -40,8 +41,9 @@ export async function cardsToPrint(
   const ask = { ...asked, posts: postsPrinted(records) ?? asked.posts }
   const all = { part: "all", posts: ask.posts } as const
   const now = cardFacts(kept, meetingId, all) ?? []
-  const mealTimes = await loadMealChoiceTimes(paper.plan.event.id, meetingId, records)
-  const found = (ask.kind === "card-changes" ? changesToList : staleCards)(records, now, mealTimes)
+  const cardPrints = records.filter(({ contents }) => contents?.kind === "cards")
+  const papers = await loadPapersOf(loadPaper, cardPrints)
+  const found = (ask.kind === "card-changes" ? changesToList : staleCards)(records, now, papers)
   const ordered = ask.kind === "card-changes" ? await loadOrdered?.(paper.plan.event.id, meetingId, paper.locale) : []
   const stale = withOrderedCards(paper, meetingId, translateCards(kept, paper, meetingId, found), ordered)
   return { ask, stale, facts: found.print.map((task) => task.card) }

@@ -8,13 +8,12 @@ import { db, transaction } from "@/lib/platform/db"
 import { frozenRelease, releaseHeads } from "@/lib/seating/queries/release"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { loadErased } from "@/lib/session/itineraries/queries/erased"
-import { withNewcomers } from "@/lib/session/itineraries/queries/newcomers"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { withErased } from "@/lib/session/itineraries/rules/erased"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planOfRelease } from "../rules/release-plan"
 import type { DocumentInput } from "../schema"
-import { withPresentNames } from "./present-names"
+import { withPresentPeople } from "./present-values"
 
 export type PlanToPrint = {
   access: EventAccess
@@ -71,8 +70,8 @@ async function versionToPrint(
   // Lists for the doors name those who have registered, or taken over a place, since the newest version.
   const isLive =
     hasGuestList(access.event) && (wanted === "latest" || (await db().planVersion.count({ where: later })) === 0)
-  const plan = isLive ? await withNewcomers(db(), access.event, await withPresentNames(eventId, published)) : published
-  return accept({ access, plan: await withoutTakenOff(access.event, plan), version: row.number, release: null })
+  const plan = await (isLive ? withPresentPeople : withoutTakenOff)(access.event, published)
+  return accept({ access, plan, version: row.number, release: null })
 }
 
 async function releaseToPrint(

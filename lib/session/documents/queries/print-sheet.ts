@@ -20,11 +20,12 @@ import { cardChoices } from "../rules/printed/stale-cards"
 import { translateCards } from "../rules/printed/worded"
 import { type RareName, rareNames } from "../rules/rare-names"
 import { tablePlanDocument } from "../rules/table-plan"
+import { documentInput } from "../schema"
 import type { OrderedCard, StaleCards } from "../schema/cards"
 import type { SheetFit } from "../schema/dinner"
 import type { PrintedRecord, StaleSheet } from "../schema/printed"
-import { loadMealChoiceTimes } from "./diners"
 import type { PlanToPrint } from "./plan"
+import { loadPapersOf, paperLoader } from "./present-values"
 
 export type PrintMeeting = {
   id: string
@@ -90,7 +91,9 @@ export async function printSheet(
   const areas = new Map(hall ? hallGeometry(hall.description).seats.map((seat) => [seat.area, seat.sectionName]) : [])
   const sections = areas.size > 1 ? [...areas].map(([area, name]) => ({ area, name })) : []
   const seats = seating?.seats ?? []
-  const stale = staleOf(paper, meeting.id, records, await loadMealChoiceTimes(plan.event.id, meeting.id, records))
+  const loadPaper = paperLoader(access.event, plan)
+  const ofCards = await loadPaper(documentInput.parse({ kind: "name-cards", meeting: meeting.id }))
+  const stale = staleOf(ofCards, meeting.id, records, await loadPapersOf(loadPaper, records))
   const shown: Paper = { ...paper, locale, t: wordsFor(locale, "documents") }
   const dinner = seats.length > 0 ? findDinner(shown, meeting.id) : null
   const hasChart = seats.length > 0 && (!dinner || eventTraits(access.event).followsCongressRules)

@@ -1,11 +1,21 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import { pastMeetings } from "@/lib/core/people/queries/listing"
+import { withoutTakenOff } from "@/lib/core/people/queries/taken-off"
 import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
-import { countedStale, type StaleMeeting, staleAmong } from "../rules/printed/outdated"
+import {
+  countedStale,
+  type PrintedMeeting,
+  printedMeetings,
+  type StaleMeeting,
+  staleByPlan,
+  staleMeeting,
+} from "../rules/printed/outdated"
+import { documentInput } from "../schema"
 import type { StalePrints } from "../schema/printed"
+import { type LoadPaper, loadPapersOf, paperLoader, withPresentPeople } from "./present-values"
 import { printedRecords } from "./prints"
 
 /** The `staleMeetings` that have not ended, and so are worth printing again. Callers check permissions. */
@@ -20,7 +30,8 @@ export const stalePrints = async (event: EventHead, tx: Tx = db()): Promise<Stal
   (await loadMeetingsToReprint(event, tx)).map(countedStale)
 
 /** Meetings with outdated prints. Runs one small query when nothing was printed. Callers check permissions. */
-export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: Tx = db()): Promise<StaleMeeting[]> {
+export async function staleMeetings(event: EventHead, tx: Tx = db()): Promise<StaleMeeting[]> {
+  const eventId = event.id
   const groups = await tx.printRecord.groupBy({ by: ["meetingId"], where: { eventId, meetingId: { not: null } } })
   const meetingIds = groups.flatMap(({ meetingId }) => meetingId ?? [])
   if (meetingIds.length === 0) return []
@@ -39,5 +50,21 @@ export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: 
   const newest = published && { ...published, plan: await storedPlan(tx, published) }
   const releases = approved.map(({ plan, ...release }) => ({ ...release, meetingId: plan.meetingId }))
   const endedIds = (await pastMeetings(tx, eventId, clock.now())).map(({ id }) => id)
-  return staleAmong(records, newest, releases, wordsFor("zh-CN", "documents"), endedIds)
+  let ofVersion: LoadPaper | undefined
+  async function loaderOf({ version, plan }: PrintedMeeting): Promise<LoadPaper> {
+    if (version !== "latest") return paperLoader(event, await withoutTakenOff(event, plan(), tx), tx)
+    ofVersion ??= paperLoader(event, await withPresentPeople(event, plan(), tx), tx)
+    return ofVersion
+  }
+  const found: (StaleMeeting | null)[] = []
+  for (const printed of printedMeetings(records, newest, releases)) {
+    if (endedIds.includes(printed.meetingId)) {
+      found.push(staleByPlan(printed, wordsFor("zh-CN", "documents"), true))
+      continue
+    }
+    const loadPaper = await loaderOf(printed)
+    const ofCards = await loadPaper(documentInput.parse({ kind: "name-cards", meeting: printed.meetingId }))
+    found.push(staleMeeting(printed, ofCards, await loadPapersOf(loadPaper, printed.records)))
+  }
+  return found.filter((meeting) => meeting !== null)
 }

@@ -1,40 +1,42 @@
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
-import { eventSettings } from "@/lib/core/events/schema"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { COMPARED_KINDS, type StaleWhole, staleSince } from "../rules/printed/outdated"
+import { wholeContents } from "../rules/printed/contents"
+import { COMPARED_KINDS, type ComparedWhole, type StaleWhole, staleAmongWhole } from "../rules/printed/outdated"
+import { documentInput } from "../schema"
+import { printedFormat } from "../schema/printed"
+import { paperLoader, withPresentPeople } from "./present-values"
 
-/** Compares the newest published version with those from which the programme and the slips were last printed. */
+/** Compares the last prints of the programme and the slips with what would be printed now. Callers check permissions. */
 export async function staleWhole(eventId: string, tx: Tx = db()): Promise<StaleWhole> {
-  const prints = await tx.printRecord.findMany({
-    where: { eventId, kind: { in: [...COMPARED_KINDS] }, versionNumber: { not: null } },
-    orderBy: [{ kind: "asc" }, { createdAt: "desc" }],
-    distinct: ["kind"],
-    select: { kind: true, versionNumber: true },
-  })
+  const prints = await tx.$queryRaw<{ kind: ComparedWhole["kind"]; versionNumber: number; contents: unknown }[]>`
+    SELECT DISTINCT ON (kind) kind, "versionNumber", contents FROM "PrintRecord"
+    WHERE "eventId" = ${eventId} AND kind = ANY(${[...COMPARED_KINDS]}::text[]) AND "versionNumber" IS NOT NULL
+    ORDER BY kind, "createdAt" DESC, id DESC`
+  if (prints.length === 0) return staleAmongWhole([])
   const newest = await tx.planVersion.findFirst({
     where: { eventId, status: "PUBLISHED" },
     orderBy: { number: "desc" },
     select: { number: true, ...PLAN_KEY },
   })
-  const older = new Map<string, PlanSnapshot>()
-  for (const { kind, versionNumber } of prints) {
-    const plan = versionNumber && versionNumber !== newest?.number && (await publishedPlan(tx, eventId, versionNumber))
-    if (plan) older.set(kind, plan)
+  const event = (await eventFor(THE_PROGRAM, eventId, tx))?.event
+  if (!newest || !event) return staleAmongWhole([])
+  const published = await storedPlan(tx, newest)
+  const loadPaper = paperLoader(event, await withPresentPeople(event, published, tx), tx)
+  const compared: ComparedWhole[] = []
+  for (const { kind, versionNumber, contents } of prints) {
+    const paper = await loadPaper(documentInput.parse({ kind }))
+    // A print without contents is known by its version alone.
+    const from = contents ? null : await publishedPlan(tx, eventId, versionNumber)
+    if (contents) compared.push({ kind, printed: printedFormat.open(contents), now: wholeContents(paper, kind) })
+    else if (from && versionNumber !== newest.number)
+      compared.push({
+        kind,
+        printed: wholeContents({ ...paper, plan: from }, kind),
+        now: wholeContents({ ...paper, plan: published }, kind),
+      })
   }
-  if (!newest || older.size === 0) return { programme: [], slips: new Set() }
-  const { kind, settings } = await tx.event.findUniqueOrThrow({
-    where: { id: eventId },
-    select: { kind: true, settings: true },
-  })
-  const assembly = assemblyOf({ kind, settings: eventSettings.parse(settings) })
-  return staleSince(
-    (printed) => older.get(printed),
-    await storedPlan(tx, newest),
-    wordsFor("zh-CN", "documents"),
-    assembly,
-  )
+  return staleAmongWhole(compared)
 }

@@ -3,7 +3,6 @@ import { usesTwelveHours } from "@/lib/kernel/clock-label"
 import { shortDay, timeLabel } from "@/lib/kernel/zoned"
 import { strokeRanks } from "@/lib/seating/rules/name-order"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { SlipsDocument } from "../schema"
 import { ems, fitSize, POINTS_PER_MM } from "./fit"
 import { absencesOf, assemblyOn, groupToldApart, headOf, type Paper, seatWords } from "./paper"
@@ -52,26 +51,40 @@ function onSlips(rows: readonly Row[], taken: number, timeWidth: number): { size
   return { size: SIZES[0], parts }
 }
 
-/** The people whose slips would differ between two versions; those who are new have none yet. */
-export function changedSlips(before: PlanSnapshot, after: PlanSnapshot): Set<string> {
-  const textsOf = (plan: PlanSnapshot): Map<string, string> => {
-    const itineraries = itinerariesOf(plan)
-    return new Map(
-      stillListed(plan.people).map(({ id, name, groupName }) => {
-        const entries = (itineraries.get(id) ?? []).filter((entry) => !entry.cancelled)
-        return [
-          id,
-          JSON.stringify([
-            name,
-            groupName,
-            entries.map((entry) => [entry.startsAt, entry.title, entry.venue, entry.room, entry.seat, entry.open]),
-          ]),
-        ]
-      }),
-    )
-  }
-  const old = textsOf(before)
-  return new Set([...textsOf(after)].flatMap(([id, text]) => (old.get(id) === text ? [] : [id])))
+/** By person, the sessions that their slip lists, with their texts. Times are left to the caller, because they are slow to word. */
+function slipEntries(paper: Paper): (id: string) => (Omit<Row, "time"> & { startsAt: string })[] {
+  const { t, plan } = paper
+  const itineraries = itinerariesOf(plan)
+  const usedRooms = new Set(plan.meetings.filter(({ cancelled }) => !cancelled).map(({ roomId }) => roomId))
+  const venues = new Set(plan.rooms.filter(({ id }) => usedRooms.has(id)).map(({ venueName }) => venueName))
+  const placeOf = ({ venue, room }: { venue: string; room: string }): string =>
+    venues.size > 1 && !room.startsWith(venue) ? t("room", { venue, room }) : room
+  const barred = new Map(plan.meetings.map((meeting) => [meeting.id, absencesOf(paper, meeting).barredIds]))
+  const [onLeave, openToAll, online] = [t("signIn.onLeave", assemblyOn(paper)), t("openToAll"), t("online")]
+  return (id) =>
+    (itineraries.get(id) ?? [])
+      .filter((entry) => !entry.cancelled)
+      .map((entry) => {
+        const excused = entry.away && !barred.get(entry.meetingId)?.has(id)
+        return {
+          startsAt: entry.startsAt,
+          title: entry.title,
+          place: entry.remote ? online : placeOf(entry),
+          seat: entry.seat ? seatWords(paper, entry.seat) : excused ? onLeave : entry.open ? openToAll : "",
+        }
+      })
+}
+
+/** What each person's slip says, by participation id. */
+export function slipValues(paper: Paper): Map<string, unknown> {
+  const entriesOf = slipEntries(paper)
+  const common = [paper.plan.event.title, paper.contact?.phone ? paper.contact : null]
+  return new Map(
+    stillListed(paper.plan.people).map((person) => [
+      person.id,
+      [common, person.name, groupToldApart(paper, person), entriesOf(person.id)],
+    ]),
+  )
 }
 
 /**
@@ -89,11 +102,7 @@ export function slipsDocument(
   const itineraries = itinerariesOf(plan)
   const contact = paper.contact?.phone ? t("slipContact", paper.contact) : ""
   const timeWidth = usesTwelveHours(locale) ? TIME.long : TIME.short
-  const usedRooms = new Set(plan.meetings.filter(({ cancelled }) => !cancelled).map(({ roomId }) => roomId))
-  const venues = new Set(plan.rooms.filter(({ id }) => usedRooms.has(id)).map(({ venueName }) => venueName))
-  const placeOf = ({ venue, room }: { venue: string; room: string }): string =>
-    venues.size > 1 && !room.startsWith(venue) ? t("room", { venue, room }) : room
-  const barred = new Map(plan.meetings.map((meeting) => [meeting.id, absencesOf(paper, meeting).barredIds]))
+  const entriesOf = slipEntries(paper)
   const ranks = strokeRanks(plan.people, plan.event.settings)
   const people = stillListed(plan.people)
     .filter((person) => (itineraries.get(person.id)?.length ?? 0) > 0 && (only?.has(person.id) ?? true))
@@ -104,17 +113,9 @@ export function slipsDocument(
         (ranks.get(a.id) ?? 0) - (ranks.get(b.id) ?? 0),
     )
   const slips = people.flatMap((person) => {
-    const entries = (itineraries.get(person.id) ?? []).filter((entry) => !entry.cancelled)
-    const rows = entries.map((entry): Row => {
-      const from = new Date(entry.startsAt)
-      const excused = entry.away && !barred.get(entry.meetingId)?.has(person.id)
-      const remark = excused ? t("signIn.onLeave", assemblyOn(paper)) : entry.open ? t("openToAll") : ""
-      return {
-        time: `${shortDay(from, zone, locale)} ${timeLabel(from, zone, locale)}`,
-        title: entry.title,
-        place: entry.remote ? t("online") : placeOf(entry),
-        seat: entry.seat ? seatWords(paper, entry.seat) : remark,
-      }
+    const rows = entriesOf(person.id).map(({ startsAt, ...texts }): Row => {
+      const from = new Date(startsAt)
+      return { time: `${shortDay(from, zone, locale)} ${timeLabel(from, zone, locale)}`, ...texts }
     })
     const { size, parts } = onSlips(rows, contact === "" ? 0 : CONTACT, timeWidth)
     return parts.map((part, index) => ({

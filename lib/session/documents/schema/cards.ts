@@ -58,7 +58,7 @@ export type CardTask = {
   before: { name: string; seat: string; seatId: string; post: string } | null
   why: CardReason[]
 }
-export type CardReason = "name" | "seat" | "post" | "meal" | "new"
+export type CardReason = "name" | "seat" | "post" | "meal" | "details" | "new"
 export type StaleCards = {
   /** Changed or missing cards to print, in walking order. */
   print: CardTask[]

@@ -1,7 +1,13 @@
 import type { DocumentHead, PaperSize } from "../schema"
 
 /** What the marks of one guest are made from. All of it is personal data. */
-export type Diner = { readonly meal?: string; readonly hasDiet: boolean; readonly usesWheelchair: boolean }
+export type Diner = {
+  /** When they last chose a dish or named a diet. */
+  readonly givenAt?: Date
+  readonly meal?: string
+  readonly hasDiet: boolean
+  readonly usesWheelchair: boolean
+}
 export type MarkKey = readonly { mark: string; text: string }[]
 
 /** The head of a paper that guests see, which has no version, time or page number. */

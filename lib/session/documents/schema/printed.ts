@@ -30,7 +30,32 @@ const contentsV1 = z.discriminatedUnion("kind", [
     choices,
   }),
 ])
-export const printedFormat = frozenFormat(contentsV1)
+
+const hash = z.string().max(20)
+const cardValues = z.object({ mark: hash, title: hash, edge: hash })
+/** Hashes of a card's meal mark, its honorific, and the small print beside its seat. */
+export type CardValues = z.output<typeof cardValues>
+
+/**
+ * Adds hashes of the other printed values: `values` of each card, the fourth part of a line, and `digest` for a whole document.
+ * Where they are missing, the print is compared without them. Slips have a line for each person.
+ */
+const contentsV2 = z.discriminatedUnion("kind", [
+  contentsV1.options[0].extend({
+    format: z.literal(2).default(2),
+    cards: z.array(card.extend({ values: cardValues.optional() })),
+  }),
+  contentsV1.options[1].extend({
+    format: z.literal(2).default(2),
+    seats: z.array(z.tuple([text, text, text, hash.nullable()])),
+    digest: hash.optional(),
+  }),
+])
+export const printedFormat = frozenFormat(contentsV1).next(contentsV2, (older) =>
+  older.kind === "cards"
+    ? { ...older, format: 2 as const }
+    : { ...older, format: 2 as const, seats: older.seats.map((line): [...typeof line, null] => [...line, null]) },
+)
 export type PrintedContents = Newest<typeof printedFormat>
 
 /** A recorded print. */

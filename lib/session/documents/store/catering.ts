@@ -53,7 +53,7 @@ export async function printCateringList(
     meetingId: meeting,
     versionNumber: version,
     releaseNumber: release?.number ?? null,
-    contents: { kind: "seats", section: "", seats: [], choices: { digest } },
+    contents: { format: 2, kind: "seats", section: "", seats: [], choices: { digest } },
   }
   return handOutReport(
     actor,

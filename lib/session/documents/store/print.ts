@@ -1,13 +1,10 @@
 import QRCode from "qrcode"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { handOutRecord, recordHandOut, writeAudit } from "@/lib/core/audit/store"
-import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import { maySeePersonalData, mayTakeFiles } from "@/lib/core/events/policy"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
-import { loadAbsences } from "@/lib/core/presence/queries/absences"
-import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -15,11 +12,10 @@ import { aside } from "@/lib/platform/aside"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { DocumentPart } from "@/lib/platform/typst"
-import { withPresentApologies } from "../queries/apologies"
 import { loadPrintBrand } from "../queries/brand"
 import { type Cards, cardsToPrint, loadChangedParts } from "../queries/changed-parts"
-import { loadHonorifics, loadMarkedDiners } from "../queries/diners"
 import { forMeeting, type PlanRefusal, type PlanToPrint, planToPrint } from "../queries/plan"
+import { paperLoader } from "../queries/present-values"
 import { isRestrictedMeeting } from "../queries/schedule-pictures"
 import { buildDocument } from "../rules/build"
 import { fileNameOf } from "../rules/file-name"
@@ -27,7 +23,6 @@ import { isFinal, type Paper } from "../rules/paper"
 import { changedPages } from "../rules/printed/changed-pages"
 import { contentsOf } from "../rules/printed/contents"
 import { peopleOn } from "../rules/printed/people-on"
-import { withoutPeople } from "../rules/without-people"
 import { BRANDED_KINDS, type DocumentInput, hasFormat } from "../schema"
 import type { LoadOrderedCards, StaleCards } from "../schema/cards"
 import { makeFile } from "./make-file"
@@ -60,7 +55,7 @@ export const CONTENT_TYPES: Record<DocumentInput["format"] | "docx", string> = {
 /** A document with all it takes to draw it, and to record that it was handed out. */
 type Prepared = Cards & {
   readonly paper: Paper
-  /** The same in the office's language, in which contents are recorded. */
+  /** The same in the office's language, without version and time, from which contents are recorded. */
   readonly kept: Paper
   readonly codes: ReadonlyMap<string, string>
   /** The people whose slips, or the tables whose cards, are printed; undefined = all. */
@@ -98,31 +93,22 @@ export async function prepare(
   if (!found.ok) return found
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
   if (!hasFormat(asked)) return refuse({ code: "no_such_format" })
-  const hasMarks = asked.marks !== "none"
-  if (hasMarks && !maySeePersonalData(actor, found.value.access.membership)) return refuse({ code: "needs_hidden" })
+  if (asked.marks !== "none" && !maySeePersonalData(actor, found.value.access.membership))
+    return refuse({ code: "needs_hidden" })
   const isPosted = asked.kind === "schedule-picture"
   if (isPosted && found.value.version === null) return refuse({ code: "not_published" })
-  const ids = found.value.plan.people.map(({ id }) => id)
-  const dead = await deadBefore(ids, db(), asked.meeting)
-  const isOfAllMeetings = asked.kind === "slips" || asked.kind === "session-lists"
-  const barred =
-    isOfAllMeetings || asked.kind === "sign-in" ? [...(await barredAbsences({ eventIds: [eventId] })).values()] : []
-  const barredIds = barred.length > 0 ? (await loadAbsences(db(), eventId, asked.meeting ?? null)).barredIds : []
-  const isForDoor = asked.kind === "session-lists" || asked.kind === "sign-in"
-  const plan = isForDoor ? await withPresentApologies(found.value) : found.value.plan
+  const loadPaper = paperLoader(found.value.access.event, found.value.plan)
+  const kept = await loadPaper(asked)
   const paper = {
-    ...paperOf({ ...found.value, plan: withoutPeople(plan, dead) }, actor, when),
-    barred: barred.filter(({ participationId }) => isOfAllMeetings || barredIds.includes(participationId)),
-    diners: hasMarks ? await loadMarkedDiners(eventId, asked.meeting ?? "") : undefined,
+    ...kept,
+    ...paperOf({ ...found.value, plan: kept.plan }, actor, when),
     brand: BRANDED_KINDS.includes(asked.kind) ? await loadPrintBrand(found.value.access.event) : undefined,
-    honorifics: await loadHonorifics(eventId, asked),
     isRestricted: (isPosted || asked.kind === "room-signs") && (await isRestrictedMeeting(found.value.access.event)),
   }
-  const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
   const codes = withCodes ? await personalCodes(actor, paper) : accept(new Map<string, string>())
   if (!codes.ok) return codes
-  const only = asked.only === "changed" ? await loadChangedParts(kept, asked) : undefined
-  const cards = await cardsToPrint(paper, kept, asked, when.loadOrderedCards)
+  const only = asked.only === "changed" ? await loadChangedParts({ ...kept, release: paper.release }, asked) : undefined
+  const cards = await cardsToPrint(paper, kept, loadPaper, asked, when.loadOrderedCards)
   return accept({ paper, kept, codes: codes.value, only, ...cards })
 }
 

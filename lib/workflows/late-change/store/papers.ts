@@ -69,7 +69,7 @@ export async function printChange(
         ? { ...input, since: printedFrom(records, input, number)?.since }
         : input,
     )
-    // Leave shows on a sign-in list as a remark, by which no print counts as outdated.
+    // Of a sign-in list, only the sheets that differ are printed.
     const signIn = printedFrom(records, { kind: "sign-in", meeting }, number)
     return signIn
       ? [

@@ -11,7 +11,7 @@ import { installation as costs } from "@/lib/logistics/costs/queries/quotas"
 import { installation as lodging } from "@/lib/logistics/lodging/queries/lodging"
 import { installation as visits } from "@/lib/logistics/visits/queries/surroundings"
 import { installation as conflicts } from "@/lib/schedule/conflicts/queries/plan"
-import { installation as documents } from "@/lib/session/documents/queries/compared-plans"
+import { installation as documents } from "@/lib/session/documents/queries/installation"
 import { installation as shifts } from "@/lib/session/shifts/queries/installation"
 import { installation as veterans } from "@/lib/veterans/queries/dead-on-list"
 

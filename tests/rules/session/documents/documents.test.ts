@@ -7,9 +7,10 @@ import type { ChartChoice } from "@/lib/session/documents/rules/chart/drawn"
 import { seatChartDocument } from "@/lib/session/documents/rules/chart/seat-chart"
 import { indexDocument } from "@/lib/session/documents/rules/name-index"
 import type { Paper } from "@/lib/session/documents/rules/paper"
+import { staleSince } from "@/lib/session/documents/rules/printed/outdated"
 import { scheduleDocument } from "@/lib/session/documents/rules/schedule"
 import { signInDocument } from "@/lib/session/documents/rules/sign-in"
-import { changedSlips, slipsDocument } from "@/lib/session/documents/rules/slips"
+import { slipsDocument } from "@/lib/session/documents/rules/slips"
 import { buildSpreadsheet } from "@/lib/session/documents/rules/spreadsheet"
 import { documentInput } from "@/lib/session/documents/schema"
 import { PATTERNS } from "@/lib/session/documents/schema/chart"
@@ -236,11 +237,12 @@ describe("the sign-in sheet", () => {
 })
 
 describe("personal slips", () => {
-  it("mark leave without outdating a slip that had no seat", () => {
+  it("mark leave, which outdates only that person's slip", () => {
     const away = [{ participationId: "a", standing: "onLeave", substituteId: null }] as const
     const excused = { ...plan, seating: [], meetings: plan.meetings.map((each) => ({ ...each, away })) }
     expect(slipsDocument(paperOf(excused), new Map(), new Set(["a"])).slips[0]?.rows[0]?.seat).toBe("请假")
-    expect(changedSlips({ ...plan, seating: [] }, excused).size).toBe(0)
+    const before = (kind: string) => (kind === "slips" ? { ...plan, seating: [] } : undefined)
+    expect(staleSince(before, excused, paperOf(plan).t, "congress").slips).toEqual(new Set(["a"]))
   })
 
   it("name the venue when the event has more than one", () => {

@@ -1,10 +1,12 @@
 import { expect, test } from "vitest"
 import { importScheduleFile } from "@/lib/cli/demo/import-files"
+import { hasCurrentBadge } from "@/lib/day/attendance/checks"
 import { deskFor } from "@/lib/day/attendance/queries/desk"
 import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import { BADGE_STOCKS } from "@/lib/session/documents/schema/badges"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -56,6 +58,23 @@ test("badges come by surname or by group, with role and days, on every stock", a
     a6: "4 of 8.5×11.0",
     "a6-single": "7 of 4.1×5.8",
   })
+})
+
+test("a badge is outdated while it shows other days than the person's", async () => {
+  const { actor, eventId, event, addPeople, addProgramme, setCell, idOf } = await conference()
+  accepted(await addPeople(PEOPLE))
+  await addProgramme()
+  const input = attendancePaperInput.parse({ eventId, paper: "badges" })
+  accepted(await printAttendance(actor, input, { now: NOW, locale: "en" }))
+  const outdated = async () => {
+    const { participants, list, day } = await snapshotOf(await event())
+    return participants.filter((person) => !hasCurrentBadge(person, list, day)).map(({ id }) => id)
+  }
+  expect(await outdated()).toEqual([])
+  accepted(await setCell("Zoe Adams", "days", FRIDAY))
+  expect(await outdated()).toEqual([await idOf("Zoe Adams")])
+  accepted(await setCell("Zoe Adams", "days", [THURSDAY, FRIDAY]))
+  expect(await outdated()).toEqual([])
 })
 
 test("a speaker's badge names the days on which the desk expects them", async () => {

@@ -146,6 +146,56 @@ test("meal marks need the right to see personal data, are not stored, and go out
   expect((await page()).sheet.cards.print).toEqual([])
 })
 
+test("a paper is outdated exactly when a value that it prints differs, also without a new version", async () => {
+  const { eventId, questionId, seat, publish, print, page, when } = await makeDinner("Gala")
+  await seat()
+  await publish(1)
+  const printAll = async () => {
+    for (const [kind, choices] of [...SET, ["sign-in"]]) await print(kind, choices)
+  }
+  const outdated = async () => {
+    const { sheet, stale } = await page()
+    const found = [
+      ...sheet.cards.print.map(({ why }) => `card: ${why}`),
+      ...sheet.sheets.map(({ print }) => print.kind),
+    ]
+    expect(stale.reduce((sum, { cards, sheets }) => sum + cards + sheets, 0)).toBe(found.length)
+    return found.sort()
+  }
+  const where = { eventId, person: { name: "Aoife Fitzgerald" } }
+  const edit = (data) => db().participation.updateMany({ where, data })
+  await printAll()
+  await db().questionAnswer.updateMany({ where: { questionId }, data: { chosenAt: new Date(+when().now + 60_000) } })
+  await edit({ remark: "Arrives late", accessNeeds: "Hearing loop" })
+  expect(await outdated()).toEqual([])
+  await edit({ diet: "No nuts" })
+  expect(await outdated()).toEqual(["card: meal", "floor-plan"])
+  await edit({ diet: "" })
+  expect(await outdated()).toEqual([])
+  await edit({ wheelchair: true })
+  expect(await outdated()).toEqual(["floor-plan"])
+  await edit({ wheelchair: false, honorific: "Dr" })
+  expect(await outdated()).toEqual(["card: details", "poster", "table-cards"])
+  await edit({ honorific: "" })
+  await db().person.updateMany({ where: where.person, data: { post: "Treasurer" } })
+  await publish(2)
+  expect(await outdated()).toEqual(["sign-in"])
+})
+
+test("a print that has no record of its marks is outdated by a dish or a diet that was given since", async () => {
+  const { eventId, seat, publish, print, page, when } = await makeDinner("Feast")
+  await seat()
+  await publish(1)
+  await print(...SET[3])
+  const { id, contents } = await db().printRecord.findFirstOrThrow({ where: { eventId } })
+  const cards = contents.cards.map(({ values: _, ...card }) => card)
+  await db().printRecord.update({ where: { id }, data: { contents: { ...contents, cards, format: undefined } } })
+  expect((await page()).sheet.cards.print).toEqual([])
+  const givenAt = new Date(+when().now + 60_000)
+  await db().answerOrigin.create({ data: { participationId: cards[0].id, part: "diet", source: "PERSON", givenAt } })
+  expect((await page()).sheet.cards.print).toMatchObject([{ card: { id: cards[0].id }, why: ["meal"] }])
+})
+
 test("the print page opens a dinner in the draft until its tables are published", async () => {
   const { seat, publish, page } = await makeDinner("Lunch")
   await publish(1)

@@ -81,6 +81,7 @@ export function taskWords({ t }: Pick<Paper, "t">, { before, why }: CardTask): s
     name: () => t("cards.why.name", { before: before?.name ?? "" }),
     seat: () => t("cards.why.seat", { before: before?.seat ?? "" }),
     meal: () => t("cards.why.meal"),
+    details: () => t("cards.why.details"),
     post: () => t("cards.why.post"),
   }
   return why.map((reason) => say[reason]()).join(t("cards.and"))

@@ -1,19 +1,14 @@
-import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
-import { fingerprint } from "@/lib/kernel/fingerprint"
-import { oncePer } from "@/lib/kernel/recent"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { DocumentInput } from "../../schema"
-import type { PrintedRecord, StalePrints } from "../../schema/printed"
-import { assemblyOn, type DocumentWords, type Paper } from "../paper"
-import { programmeGrid } from "../programme/grid"
-import { programmeList } from "../programme/list"
-import { roomSigns } from "../programme/room-signs"
-import { sessionLists } from "../programme/session-lists"
+import type { PrintedContents, PrintedRecord, StalePrints } from "../../schema/printed"
+import { type DocumentWords, meetingOf, type Paper } from "../paper"
 import { planOfRelease } from "../release-plan"
-import { scheduleDocument } from "../schedule"
-import { changedSlips } from "../slips"
+import { wholeContents } from "./contents"
 import { staleCounts, staleOf } from "./stale"
+import type { PresentPapers } from "./stale-cards"
+import { PROGRAMME_KINDS, type ProgrammeKind } from "./values"
 
 /** The contents of prints are stored in the office's language, so `t` must be Chinese. */
 const paperOf = (plan: PlanSnapshot, t: DocumentWords): Paper => ({
@@ -40,41 +35,59 @@ type Approved = {
   readonly snapshot: unknown
 }
 
+/** The prints of one meeting, and the plan from which they would be printed now. `isSame`: all were printed from its version. */
+export type PrintedMeeting = Pick<StaleMeeting, "meetingId" | "version" | "records"> & {
+  readonly isSame: boolean
+  readonly plan: () => PlanSnapshot
+}
+
 /**
- * The meetings with outdated prints, by their ids. `records`, newest first, are compared with
- * the newest published version or with the newest approved release of their meeting, whichever is later. A new post outdates
- * no card of a meeting that has ended.
+ * The meetings that have prints, by their ids. `records`, newest first, are compared with the newest published version or with the
+ * newest approved release of their meeting, whichever is later.
  */
-export function staleAmong(
+export function printedMeetings(
   records: readonly PrintedRecord[],
   published: Published | null,
   approved: readonly Approved[],
-  t: DocumentWords,
-  endedIds: readonly string[],
-): StaleMeeting[] {
+): PrintedMeeting[] {
   const meetingIds = [...new Set(records.flatMap(({ meetingId }) => meetingId ?? []))].sort()
   const ofMeeting = new Map(approved.map((release) => [release.meetingId, release]))
-  return meetingIds.flatMap((meetingId): StaleMeeting[] => {
+  return meetingIds.flatMap((meetingId): PrintedMeeting[] => {
     const release = ofMeeting.get(meetingId)
-    const newer = release && (release.approvedAt ?? 0) >= (published?.publishedAt ?? 0)
-    const printed = records.filter((record) => record.meetingId === meetingId)
-    const same = (record: PrintedRecord): boolean =>
-      newer ? record.releaseNumber === release.number : record.versionNumber === published?.number
-    // The usual case: everything was printed from the latest plan.
-    if (printed.every(same)) return []
-    const plan = newer ? planOfRelease(releaseFormat.open(release.snapshot)) : published?.plan
-    const meeting = plan?.meetings.find(({ id }) => id === meetingId)
-    if (!plan || !meeting || meeting.cancelled) return []
-    const found = staleOf(paperOf(plan, t), meetingId, printed)
-    if (endedIds.includes(meetingId))
-      found.cards = {
-        ...found.cards,
-        print: found.cards.print.filter(({ why }) => why.some((reason) => reason !== "post")),
-      }
-    if (found.cards.print.length + found.cards.remove.length + found.sheets.length === 0) return []
-    const version = newer ? { release: release.number } : "latest"
-    return [{ ...found, meetingId, title: meeting.title, version, records: printed }]
+    const own = { meetingId, records: records.filter((record) => record.meetingId === meetingId) }
+    if (release && (release.approvedAt ?? 0) >= (published?.publishedAt ?? 0)) {
+      const isSame = own.records.every(({ releaseNumber }) => releaseNumber === release.number)
+      const plan = (): PlanSnapshot => planOfRelease(releaseFormat.open(release.snapshot))
+      return [{ ...own, isSame, plan, version: { release: release.number } }]
+    }
+    const isSame = own.records.every(({ versionNumber }) => versionNumber === published?.number)
+    return published ? [{ ...own, isSame, plan: () => published.plan, version: "latest" }] : []
   })
+}
+
+/** What is outdated of a meeting's prints; null if nothing is. `paper`: that of its cards. */
+export function staleMeeting(
+  { meetingId, version, records }: PrintedMeeting,
+  paper: Paper,
+  papers?: PresentPapers,
+): StaleMeeting | null {
+  const meeting = meetingOf(paper, meetingId)
+  if (!meeting || meeting.cancelled) return null
+  const { cards, sheets } = staleOf(paper, meetingId, records, papers)
+  const count = cards.print.length + cards.remove.length + sheets.length
+  return count > 0 ? { cards, sheets, meetingId, title: meeting.title, version, records } : null
+}
+
+/**
+ * The same by the plan alone, for an event file and for a meeting that has ended. A new post outdates no card of a meeting that
+ * has ended.
+ */
+export function staleByPlan(printed: PrintedMeeting, t: DocumentWords, hasEnded: boolean): StaleMeeting | null {
+  const found = printed.isSame ? null : staleMeeting(printed, paperOf(printed.plan(), t))
+  if (!found || !hasEnded) return found
+  const print = found.cards.print.filter(({ why }) => why.some((reason) => reason !== "post"))
+  const count = print.length + found.cards.remove.length + found.sheets.length
+  return count > 0 ? { ...found, cards: { ...found.cards, print } } : null
 }
 
 /** How many cards and sheets of a meeting are outdated. */
@@ -84,34 +97,8 @@ export const countedStale = ({ meetingId, title, ...stale }: StaleMeeting): Stal
   ...staleCounts(stale),
 })
 
-const PROGRAMME_KINDS = ["schedule", "programme-grid", "room-signs", "session-lists"] as const
-export type ProgrammeKind = (typeof PROGRAMME_KINDS)[number]
-
 /** The documents of a whole event whose last print is compared with the newest version. */
 export const COMPARED_KINDS = [...PROGRAMME_KINDS, "slips"] as const
-
-/** What each paper of the programme says, without its version and time of printing. */
-const CONTENTS: Record<ProgrammeKind, (paper: Paper) => unknown> = {
-  schedule: (paper) => {
-    if (!ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules) return programmeList(paper).days
-    const { days, rooms } = scheduleDocument(paper)
-    return [days, rooms]
-  },
-  "programme-grid": (paper) => programmeGrid(paper)?.pages,
-  "room-signs": (paper) => roomSigns(paper)?.signs,
-  "session-lists": (paper) => sessionLists(paper)?.lists,
-}
-
-/** The checks compare the same plans again after every change to the draft, and long lists of names are slow to sort. */
-const knownFingerprints = oncePer<PlanSnapshot, Map<string, string>>(() => new Map())
-
-function fingerprintContents(kind: ProgrammeKind, paper: Paper): string {
-  const known = knownFingerprints(paper.plan)
-  const key = `${kind} ${paper.assembly}`
-  const print = known.get(key) ?? fingerprint(JSON.stringify(CONTENTS[kind](paper) ?? null))
-  known.set(key, print)
-  return print
-}
 
 /** What changed in the documents of a whole event since they were last printed. */
 export type StaleWhole = {
@@ -121,18 +108,38 @@ export type StaleWhole = {
   slips: ReadonlySet<string>
 }
 
+/** The contents of the last print of one of these documents, and what they would be now. */
+export type ComparedWhole = {
+  readonly kind: (typeof COMPARED_KINDS)[number]
+  readonly printed: PrintedContents
+  readonly now: PrintedContents
+}
+
+export function staleAmongWhole(compared: readonly ComparedWhole[]): StaleWhole {
+  const pairs = compared.flatMap(({ kind, printed, now }) =>
+    printed.kind === "seats" && now.kind === "seats" ? [{ kind, printed, now }] : [],
+  )
+  const slips = pairs.find(({ kind }) => kind === "slips")
+  const printed = new Map(slips?.printed.seats.map(([id, , , values]) => [id, values]))
+  return {
+    programme: PROGRAMME_KINDS.filter((kind) =>
+      pairs.some((pair) => pair.kind === kind && pair.printed.digest !== pair.now.digest),
+    ),
+    slips: new Set(slips?.now.seats.filter(([id, , , values]) => printed.get(id) !== values).map(([id]) => id)),
+  }
+}
+
 /** Compares the plan `now` with the one from which each document was last printed; undefined: from none, or from this one. */
-export function staleSince(
-  printedFrom: (kind: (typeof COMPARED_KINDS)[number]) => PlanSnapshot | undefined,
+export const staleSince = (
+  printedFrom: (kind: ComparedWhole["kind"]) => PlanSnapshot | undefined,
   now: PlanSnapshot,
   t: DocumentWords,
   assembly: Assembly,
-): StaleWhole {
-  const isOutdated = (kind: ProgrammeKind): boolean => {
-    const before = printedFrom(kind)
-    const contentsIn = (plan: PlanSnapshot): string => fingerprintContents(kind, { ...paperOf(plan, t), assembly })
-    return before !== undefined && contentsIn(before) !== contentsIn(now)
-  }
-  const slips = printedFrom("slips")
-  return { programme: PROGRAMME_KINDS.filter(isOutdated), slips: slips ? changedSlips(slips, now) : new Set() }
-}
+): StaleWhole =>
+  staleAmongWhole(
+    COMPARED_KINDS.flatMap((kind) => {
+      const before = printedFrom(kind)
+      const contentsIn = (plan: PlanSnapshot): PrintedContents => wholeContents({ ...paperOf(plan, t), assembly }, kind)
+      return before ? [{ kind, printed: contentsIn(before), now: contentsIn(now) }] : []
+    }),
+  )

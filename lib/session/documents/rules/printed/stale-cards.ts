@@ -1,16 +1,18 @@
 import type { CardFact, CardReason, CardTask, StaleCards } from "../../schema/cards"
 import type { PrintedContents, PrintedRecord } from "../../schema/printed"
+import type { Paper } from "../paper"
+import { cardValues } from "./values"
 
 type PrintedCards = Extract<PrintedContents, { kind: "cards" }>
 type CardPrint = PrintedCards & { record: PrintedRecord }
 type Held = PrintedCards["cards"][number]
 
-/** When each person last chose a dish, by participation id. */
-export type MealTimes = ReadonlyMap<string, Date>
+/** By the id of a print, the paper from which it would be printed now. A print without one is compared by names and seats alone. */
+export type PresentPapers = ReadonlyMap<string, Paper>
 
-/** True if a print has meal marks, and this person has chosen a dish since it was made. */
-export const hasOldMark = ({ contents, createdAt }: PrintedRecord, id: string, mealTimes?: MealTimes): boolean =>
-  Boolean(contents?.choices.marks) && (mealTimes?.get(id) ?? createdAt) > createdAt
+/** For a print that has no record of its meal marks: whether this person has given a dish or a diet since it was made. */
+export const mayHaveOldMark = ({ createdAt }: PrintedRecord, id: string, paper?: Paper): boolean =>
+  (paper?.diners?.get(id)?.givenAt ?? createdAt) > createdAt
 
 /** The cards of one meeting currently in the hall. A later card of a person replaces the earlier one. */
 function heldCards(prints: readonly CardPrint[]): Map<string, Held & { record: PrintedRecord }> {
@@ -34,14 +36,14 @@ const inPart = ({ part }: PrintedCards, seatId: string): boolean =>
 
 /**
  * Compares the printed cards of one meeting with the plan. Returns cards with a changed
- * name, post or seat, missing cards, and cards of people who no longer sit there. Considers only the parts printed
+ * printed value, missing cards, and cards of people who no longer sit there. Considers only the parts printed
  * before: if only the stage has cards, none are missing in the hall. `now`: all cards of the meeting in walking order.
  * Without any print, nothing is outdated.
  */
 export function staleCards(
   records: readonly PrintedRecord[],
   now: readonly CardFact[],
-  mealTimes?: MealTimes,
+  papers?: PresentPapers,
 ): StaleCards {
   const prints = cardPrints(records)
   const printed = heldCards(prints)
@@ -50,9 +52,10 @@ export function staleCards(
   const print = [...sitting.values()].flatMap((card): CardTask[] => {
     const found = printed.get(card.id)
     if (!found) return [{ card, before: null, why: ["new"] }]
-    const { record, ...before } = found
+    const { record, values: _, ...before } = found
     const why = differences(before, card)
-    if (hasOldMark(record, card.id, mealTimes)) why.push("meal")
+    const paper = papers?.get(record.id)
+    if (paper) why.push(...otherDifferences(found, card, paper, why))
     return why.length > 0 ? [{ card, before, why }] : []
   })
   const remove = [...printed.values()]
@@ -67,6 +70,21 @@ function differences(before: Held, now: CardFact): CardReason[] {
   if (before.seatId !== now.seatId || before.seat !== now.seat) why.push("seat")
   // Cards of earlier releases have no comma between unit and post, and are still good.
   if (before.post.replaceAll(", ", " ") !== now.post.replaceAll(", ", " ")) why.push("post")
+  return why
+}
+
+/** `known`: how the card differs otherwise. The small print is for whoever places a card, so one that is only carried keeps it. */
+function otherDifferences(
+  { values, record }: Held & { record: PrintedRecord },
+  card: CardFact,
+  paper: Paper,
+  known: readonly CardReason[],
+): CardReason[] {
+  if (!values) return mayHaveOldMark(record, card.id, paper) ? ["meal"] : []
+  const { mark, title, edge } = cardValues(paper, card, record.contents?.choices.cards ?? "")
+  const why: CardReason[] = []
+  if (values.mark !== mark) why.push("meal")
+  if (values.title !== title || (values.edge !== edge && known.length === 0)) why.push("details")
   return why
 }
 
@@ -89,9 +107,9 @@ export const postsPrinted = (records: readonly PrintedRecord[]): PrintedCards["p
 export function changesToList(
   records: readonly PrintedRecord[],
   now: readonly CardFact[],
-  mealTimes?: MealTimes,
+  papers?: PresentPapers,
 ): StaleCards {
-  const stale = staleCards(records, now, mealTimes)
+  const stale = staleCards(records, now, papers)
   if (stale.print.length + stale.remove.length > 0) return stale
   const last = records
     .filter(({ contents }) => contents?.kind === "cards")
@@ -104,7 +122,7 @@ export function changesToList(
     ? staleCards(
         records.filter((record) => record !== last),
         now,
-        mealTimes,
+        papers,
       )
     : stale
 }

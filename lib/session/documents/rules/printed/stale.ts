@@ -5,7 +5,7 @@ import type { PrintedRecord, StaleSheet } from "../../schema/printed"
 import { cardFacts } from "../cards/facts"
 import type { Paper } from "../paper"
 import { seatsOn } from "./contents"
-import { type MealTimes, postsPrinted, staleCards } from "./stale-cards"
+import { type PresentPapers, postsPrinted, staleCards } from "./stale-cards"
 import { differingLines, staleSheets } from "./stale-sheets"
 
 /**
@@ -16,16 +16,16 @@ export function staleOf(
   paper: Paper,
   meetingId: string,
   records: readonly PrintedRecord[],
-  mealTimes?: MealTimes,
+  papers?: PresentPapers,
 ): { cards: StaleCards; sheets: StaleSheet[] } {
   const posts = postsPrinted(records)
   const cards = posts === null ? null : cardFacts(paper, meetingId, { part: "all", posts })
   return {
-    cards: staleCards(records, cards ?? [], mealTimes),
+    cards: staleCards(records, cards ?? [], papers),
     sheets: staleSheets(
       records,
-      (kind, section, choices) => seatsOn(paper, meetingId, kind, section, choices),
-      mealTimes,
+      ({ id, kind }, { section, choices }) => seatsOn(papers?.get(id) ?? paper, meetingId, kind, section, choices),
+      papers,
     ),
   }
 }
