@@ -62,8 +62,8 @@ const config = {
     // The API answers for its root too.
     { source: "/api/v1", destination: "/api/v1/-" },
   ],
-  // Arguments of actions hold passwords: they are never written to the console.
-  logging: { incomingRequests: { ignore: [/^\/api\/health/, /^\/set-password/] }, serverFunctions: false },
+  // Addresses hold secret links, and arguments of actions hold passwords: they are never written to the console.
+  logging: { incomingRequests: false, serverFunctions: false },
   turbopack: {
     root: import.meta.dirname,
     // Its "module" file is ESM in a package that calls itself CommonJS, which the bundler refuses; "main" is sound.

@@ -1,3 +1,5 @@
+import { format } from "node:util"
+
 /** Writes one line per event for the operator. Never log personal data or secrets. */
 type Data = Readonly<Record<string, unknown>>
 
@@ -15,9 +17,23 @@ function plain(value: unknown): unknown {
     .join(" ")}`.trim()
 }
 
+/** The secret of a link or of a token in a query, also where its address is percent-encoded. A test holds it against the table of links. */
+const SECRET =
+  /((?:\/|%2F)(?:[psnr]|door|screen|feeds|channels)(?:\/|%2F)|token(?:=|%3D))[\w-]{16,}(?:(?:\/|%2F)[\w-]{43})?/gi
+
+const withoutSecrets = (text: string): string => text.replace(SECRET, "$1[secret]")
+
+/** Next.js writes to the console itself, and some of its warnings and errors quote the address of the request. */
+export function redactConsole(): void {
+  for (const level of ["log", "info", "warn", "error"] as const) {
+    const write = console[level].bind(console)
+    console[level] = (...parts: unknown[]): void => write(withoutSecrets(format(...parts)))
+  }
+}
+
 const line = (level: string, what: string, data: Data): string => {
   const words = Object.entries(data).map(([key, value]) => `${key}=${JSON.stringify(plain(value))}`)
-  return [new Date().toISOString(), level, what, ...words].join(" ")
+  return withoutSecrets([new Date().toISOString(), level, what, ...words].join(" "))
 }
 
 export const log = {

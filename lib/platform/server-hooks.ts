@@ -4,6 +4,7 @@ import { noteAskers } from "./asker"
 import { sendAwayAs503 } from "./away-page"
 import { guardBodies } from "./body-guard"
 import { nameSenders } from "./client-address"
+import { redactConsole } from "./log"
 import { countAnswers } from "./metrics"
 
 const shared = globalThis as typeof globalThis & { huiwuHasServerHooks?: boolean }
@@ -15,6 +16,7 @@ const shared = globalThis as typeof globalThis & { huiwuHasServerHooks?: boolean
 export function installServerHooks(): void {
   if (shared.huiwuHasServerHooks) return
   shared.huiwuHasServerHooks = true
+  redactConsole()
   // `noteAskers` reads the address that `nameSenders` writes.
   const hooks = [nameSenders(), noteAskers(), guardBodies(), sendAwayAs503(), countAnswers()]
   subscribe("http.server.request.start", (message) => {
