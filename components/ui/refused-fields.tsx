@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { createContext, type ReactNode } from "react"
 import type { Refusal } from "@/lib/kernel/outcome"
+import { limitRefusalAt } from "@/lib/kernel/refusal-text"
 import { useRefusalWords } from "./refusal-words"
 
 /** The errors of a form that was refused, by the names of its fields. */
@@ -25,7 +26,10 @@ export function RefusedFields({
   const words = useRefusalWords()
   const errors: Record<string, string> = {}
   if (refusal?.code === "bad_input" && Array.isArray(refusal.fields))
-    for (const name of refusal.fields) errors[String(name).replace(prefix, "")] = t("fieldWrong")
+    for (const name of refusal.fields) {
+      const overLimit = limitRefusalAt(refusal, String(name))
+      errors[String(name).replace(prefix, "")] = overLimit ? words(overLimit) : t("fieldWrong")
+    }
   else if (refusal && typeof refusal.input === "string") errors[refusal.input] = words(refusal)
   return <FieldErrors value={errors}>{children}</FieldErrors>
 }

@@ -27,3 +27,9 @@ export function refusalText(refusal: Refusal, { refusals, findings, list, locale
   if (values.kind !== undefined && knows(findings, values.kind)) values.kind = messageOfData(findings, values.kind)
   return knows(refusals, refusal.code) ? messageOfData(refusals, refusal.code, values) : refusal.code
 }
+
+/** What to say at a field of a form that has passed a limit. The refusal knows the limit of the first. Null for any other field. */
+export function limitRefusalAt(refusal: Refusal, field: string): Refusal | null {
+  const at = Array.isArray(refusal.overLimit) ? refusal.overLimit.indexOf(field) : -1
+  return at < 0 ? null : at === 0 ? refusal : { code: "bad_input" }
+}

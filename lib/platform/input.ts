@@ -8,6 +8,8 @@ export type BadInput = {
   readonly fields: readonly string[]
   readonly what?: string
   readonly most?: number
+  /** The fields that have passed a limit, in the same order. */
+  readonly overLimit?: readonly string[]
 }
 
 const schemas = new WeakMap<object, z.ZodType>()
@@ -42,6 +44,8 @@ export function readInput<S extends z.ZodType>(schema: S, input: unknown): Outco
     : parsed.error.issues.map((issue) => issue.path.join("."))
   const fields = [...new Set(paths)]
   if (parsed.success && fields.length === 0) return accept(parsed.data)
-  const over = parsed.error?.issues.find((issue) => issue.code === "too_big")
-  return refuse({ code: "bad_input", fields, ...(over ? { what: over.origin, most: Number(over.maximum) } : {}) })
+  const over = (parsed.error?.issues ?? []).filter((issue) => issue.code === "too_big")
+  const [first] = over
+  const overLimit = over.map(({ path }) => path.join("."))
+  return refuse({ code: "bad_input", fields, ...(first && { what: first.origin, most: Number(first.maximum), overLimit }) })
 }

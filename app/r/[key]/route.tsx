@@ -3,6 +3,7 @@ import { type Refusal, refuse } from "@/lib/kernel/outcome"
 import { clientAddress } from "@/lib/platform/client-address"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { type BadInput, readInput } from "@/lib/platform/input"
 import { wordsFor } from "@/lib/platform/messages"
 import { refusalWords } from "@/lib/platform/refusal-words"
 import { route } from "@/lib/platform/route"
@@ -41,6 +42,14 @@ async function formPage(key: string, after?: "sent" | { typed: Typed; refusal: R
   )
 }
 
+/** The form marks no field, so its refusal names the first that is wrong. */
+function explain(refusal: BadInput): Refusal {
+  const [field = ""] = refusal.fields
+  if (refusal.overLimit?.[0] === field && ["name", "email", "phone", "unit"].includes(field))
+    return { code: "registration_too_long", field, most: refusal.most }
+  return field === "name" ? { code: "name_empty" } : field === "email" ? { code: "email_missing" } : refusal
+}
+
 /** The public registration form. */
 export const GET = route({}, async (request: Request, { params }: Context) =>
   formPage((await params).key, new URL(request.url).searchParams.has("sent") ? "sent" : undefined),
@@ -49,11 +58,8 @@ export const GET = route({}, async (request: Request, { params }: Context) =>
 export const POST = route({ writes: true, bytes: 200_000 }, async (request: Request, { params }: Context) => {
   const { key } = await params
   const typed = readRegistration(new URLSearchParams(await request.text()))
-  const input = registrationInput.safeParse(typed)
+  const input = readInput(registrationInput, typed)
   const visit = { key, sender: (await clientAddress()) ?? "", language: await currentLocale() }
-  const field = input.error?.issues[0]?.path[0]
-  const outcome = input.success
-    ? await submitRegistration(visit, input.data, clock.now())
-    : refuse({ code: field === "email" ? "email_missing" : field === "name" ? "name_empty" : "bad_input" })
+  const outcome = input.ok ? await submitRegistration(visit, input.value, clock.now()) : refuse(explain(input.refusal))
   return outcome.ok ? seeOther(`/r/${key}?sent`) : formPage(key, { typed, refusal: outcome.refusal })
 })

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import type { Refusal } from "@/lib/kernel/outcome"
+import { limitRefusalAt } from "@/lib/kernel/refusal-text"
 
 const FIELDS = [
   "title",
@@ -55,7 +56,11 @@ export function useFieldErrors(refusal: Refusal | null): FieldErrors {
   const named = Array.isArray(refusal.fields)
     ? FIELDS.filter((field) => String(refusal.fields).split(",").includes(field))
     : []
-  if (named.length > 0) return Object.fromEntries(named.map((field) => [field, t(field)]))
+  const errorAt = (field: (typeof FIELDS)[number]): string => {
+    const overLimit = limitRefusalAt(refusal, field)
+    return overLimit ? words(overLimit) : t(field)
+  }
+  if (named.length > 0) return Object.fromEntries(named.map((field) => [field, errorAt(field)]))
   return { [FIELD_OF_REFUSAL[refusal.code] ?? "form"]: words(refusal) }
 }
 

@@ -6,7 +6,8 @@ import { LinkForm } from "@/components/ui/link-form"
 import { NAME_LIMIT, TEXT_LIMIT } from "@/lib/core/people/schema/fields"
 import { helperWalkInInput, type WalkInOffer } from "@/lib/day/attendance/schema/desk"
 import type { Locale } from "@/lib/kernel/locale"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { readInput } from "@/lib/platform/input"
 import { wordsFor } from "@/lib/platform/messages"
 
 const ANSWER = "answers."
@@ -15,9 +16,7 @@ export function readWalkIn(typed: Typed): Outcome<z.output<typeof helperWalkInIn
   const answers = Object.entries(typed)
     .filter(([name, value]) => name.startsWith(ANSWER) && value !== "")
     .map(([name, value]) => [name.slice(ANSWER.length), [value]])
-  const input = helperWalkInInput.safeParse({ ...typed, answers: Object.fromEntries(answers) })
-  if (input.success) return accept(input.data)
-  return refuse({ code: "bad_input", fields: input.error.issues.map(({ path }) => String(path[0])) })
+  return readInput(helperWalkInInput, { ...typed, answers: Object.fromEntries(answers) })
 }
 
 type Props = { offer: WalkInOffer; action: string; locale: Locale; refused?: RefusedForm }

@@ -1,6 +1,7 @@
 import { addHours } from "date-fns"
 import { expect, test, vi } from "vitest"
 import { raiseDraft } from "@/lib/core/events/store/draft"
+import { NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { planToPrint } from "@/lib/session/documents/queries/plan"
@@ -235,4 +236,15 @@ test("the page that confirms a registration says if a chosen session is full", a
   await send("Eve Hill", "eve@example.org", { answers: { Workshop: "Maps" } })
   expect((await confirm(TOM)).text).not.toContain("waiting list")
   expect((await confirm("eve@example.org")).text).toMatch(/You are registered.*waiting list/)
+})
+
+test("an entry that is too long is refused with its field and its limit, and a missing name as missing", async () => {
+  const { send } = await registering()
+  expect((await send("N".repeat(NAME_LIMIT + 1), TOM)).text).toContain(
+    `The name is too long: at most ${NAME_LIMIT} characters.`,
+  )
+  expect((await send("Tom Reed", `${"t".repeat(300)}@example.org`)).text).toContain("The email address is too long")
+  expect((await send("Tom Reed", TOM, { unit: "U".repeat(999) })).text).toContain("The organisation is too long")
+  expect((await send("Tom Reed", TOM, { diet: "D".repeat(9999) })).text).toContain("A text is too long")
+  expect((await send(" ", TOM)).text).toContain("Enter a name.")
 })
