@@ -126,16 +126,17 @@ export async function aside<Name extends keyof Tasks>(
 /**
  * The same function, run whole in a process beside the web server, with its queries and transactions. `work` names it as `module`
  * exports it: `runAside("lib/core/guest-list/queries/import-preview", { encodedPreview })`. Plain data goes in and comes out. What `writes` is not
- * stopped when the user leaves after it has begun.
+ * stopped when the user leaves after it has begun. `unless`: whether the first argument is so small that the function runs in place.
  */
 export function runAside<I extends unknown[], O>(
   module: string,
   work: Readonly<Record<string, (...input: I) => Promise<O>>>,
-  { writes = false } = {},
+  { writes = false, unless }: { writes?: boolean; unless?: (first: NoInfer<I>[0]) => boolean } = {},
 ): (...input: I) => Promise<O> {
   const [[name, task] = []] = Object.entries(work)
   if (!name || !task) throw new Error(`nothing of ${module} to run aside`)
-  return async (...input) => (isServer() ? ((await run({ module, name, input }, writes)) as O) : task(...input))
+  return async (...input) =>
+    isServer() && !unless?.(input[0]) ? ((await run({ module, name, input }, writes)) as O) : task(...input)
 }
 
 /**

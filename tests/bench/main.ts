@@ -35,6 +35,7 @@ const BENCHES = [
   { name: "mails", processes: 1, times: 1 },
   { name: "series", processes: 1, times: 1 },
   { name: "limits", processes: 1, times: 1 },
+  { name: "paste", processes: 1, times: 1 },
   { name: "first-start", processes: 1, times: 1 },
   { name: "editor", processes: 1, times: 1, built: true },
   { name: "board", processes: 1, times: 1, built: true },

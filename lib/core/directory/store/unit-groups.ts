@@ -7,9 +7,9 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
+import { findUnitsAside } from "../queries/pasted-units"
 import { loadUnitGroups } from "../queries/unit-groups"
 import { countedUnits } from "../queries/units"
-import { findPastedUnits } from "../rules/pasted-units"
 import type { oneUnitGroupInput, unitGroupInput } from "../schema/inputs"
 import { inDirectory } from "./open"
 import { keepUnit, lockUnits } from "./unit-names"
@@ -39,7 +39,7 @@ export const saveUnitGroup = (actor: Actor, { groupId, name, units, pasted }: z.
       return refuse({ code: "unit_group_known", input: "name", name })
     const seen = await loadSeenNames(tx, actor)
     if (!units.every((unit) => seen.includes(unit))) return refuse({ code: "no_such_unit" })
-    const { found, missing } = findPastedUnits(pasted, seen, await unitsByOtherName(tx))
+    const { found, missing } = await findUnitsAside(pasted, seen, await unitsByOtherName(tx))
     if (missing.length > 0)
       return refuse({ code: "units_not_found", input: "pasted", names: listed(missing, officeLocale()) })
     const hidden = old?.units.filter((unit) => !seen.includes(unit)) ?? []

@@ -9,7 +9,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { lodgeGuest } from "@/lib/logistics/lodging/store/guest"
-import { pastedPeople } from "../rules/pasted-people"
+import { readPeopleAside } from "../queries/pasted-people"
 import { MOST_VISIT_PEOPLE, SIDES, type Side } from "../schema"
 import type { addPeopleInput, editGuestInput, visitPersonInput } from "../schema/inputs"
 import { refitRides } from "./logistics"
@@ -45,7 +45,7 @@ export const addVisitPeople = (actor: UserActor, input: z.output<typeof addPeopl
     const visiting: Side = visit.kind === "reception" ? "guest" : "deputy"
     if ((side !== "host" && side !== visiting) || (side === "guest" && personIds.length > 0))
       return refuse({ code: "bad_input", fields: ["side"] })
-    const typed = pastedPeople(input.names)
+    const typed = await readPeopleAside(input.names)
     if (!typed.ok) return typed
     const listed = [...visit.visitors, ...visit.hosts]
     const count = typed.value.length + personIds.length

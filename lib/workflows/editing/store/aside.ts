@@ -2,6 +2,8 @@ import { importMembers as writeMembers } from "@/lib/core/directory/store/import
 import { importEventPeople } from "@/lib/core/guest-list/store/import"
 import { importSchedule as writeSchedule } from "@/lib/core/meetings/store/import"
 import { confirmHistory as writeHistory } from "@/lib/seating/store/history-import"
+import { importChain as writeChain } from "@/lib/session/unit-receipts/store/chain"
+import { importReplies as writeReplies } from "@/lib/session/unit-receipts/store/import"
 import { seatMeetings as writeSeats } from "@/lib/workflows/start/store/seats"
 import { editPlan } from "./edit-plan"
 
@@ -12,3 +14,5 @@ export const importSchedule = editPlan(writeSchedule)
 export const importMembers = editPlan(writeMembers)
 export const confirmHistory = editPlan(writeHistory)
 export const seatMeetings = editPlan(writeSeats)
+export const importChain = editPlan(writeChain)
+export const importReplies = editPlan(writeReplies)

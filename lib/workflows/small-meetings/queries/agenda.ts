@@ -5,13 +5,15 @@ import { loadUnitNames } from "@/lib/core/people/queries/placeholders"
 import { searchableUnits } from "@/lib/core/people/queries/unit-names"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { runAside } from "@/lib/platform/aside"
 import { db, type Tx } from "@/lib/platform/db"
+import { isShortText } from "@/lib/platform/short-text"
 import { loadKnowledge } from "@/lib/workflows/placeholders/queries/knowledge"
 import { loadPlaces } from "@/lib/workflows/placeholders/queries/places"
 import { readAgenda } from "@/lib/workflows/placeholders/rules/paste/agenda"
 import { lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
 import { markLine, splitLines } from "@/lib/workflows/placeholders/rules/paste/marks"
-import { PASTE_LIMITS } from "@/lib/workflows/placeholders/schema/paste"
+import { type OfficeKnowledge, PASTE_LIMITS } from "@/lib/workflows/placeholders/schema/paste"
 import type { PlaceRow } from "@/lib/workflows/placeholders/schema/place"
 import { proposeRow, withPlaces } from "../rules/agenda"
 import { storedRows } from "../rules/agenda-parties"
@@ -62,6 +64,25 @@ export async function loadAgendaTable(
 export const loadAgendaUnits = async (actor: Actor): Promise<Candidate[]> =>
   searchableUnits(await loadUnitNames(db(), actor))
 
+export async function readAgendaHere(
+  lines: readonly string[],
+  known: OfficeKnowledge,
+  places: readonly AgendaPlace[],
+): Promise<PastedAgenda> {
+  const invitedIds = new Set(places.map(({ id, personId }) => personId ?? id))
+  const { items, spans } = readAgenda(lines, lookupIn(withPlaces(known, places)), invitedIds)
+  return {
+    rows: items.map((item) => proposeRow(item, lines, places)),
+    source: lines.map((line, at) => markLine(line, spans[at] ?? [])),
+  }
+}
+
+const readAgendaAside = runAside(
+  "lib/workflows/small-meetings/queries/agenda",
+  { readAgendaHere },
+  { unless: (lines) => isShortText(lines.join("\n")) },
+)
+
 /** Reads the lines of an agenda with the actor's directory and the meeting's places. */
 export async function proposeAgenda(
   tx: Tx,
@@ -70,13 +91,7 @@ export async function proposeAgenda(
   places: readonly AgendaPlace[],
 ): Promise<PastedAgenda> {
   const units = places.filter(({ isUnitPlace }) => isUnitPlace).map(({ unit }) => unit)
-  const known = await loadKnowledge(tx, actor, lines.join("\n"), units)
-  const invitedIds = new Set(places.map(({ id, personId }) => personId ?? id))
-  const { items, spans } = readAgenda(lines, lookupIn(withPlaces(known, places)), invitedIds)
-  return {
-    rows: items.map((item) => proposeRow(item, lines, places)),
-    source: lines.map((line, at) => markLine(line, spans[at] ?? [])),
-  }
+  return readAgendaAside(lines, await loadKnowledge(tx, actor, lines.join("\n"), units), places)
 }
 
 /** The rows that a pasted text proposes. Writes nothing. */

@@ -17,13 +17,12 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { takeBareAddresses } from "../rules/bare-addresses"
 import { isRemarkUnread, settleName, settleUnit, settleUnrepresented } from "../rules/settle-name"
 import { AS_NEW, type MeetingForm, MOST_PEOPLE, type WhoFields } from "../schema"
 import type { Invited, Invitee, NameQuestion, PastedName } from "../schema/people"
 import { ownerQuestions } from "./owner-questions"
 import { invitedByParagraph } from "./paragraph"
-import { readPastedText } from "./pasted-text"
+import { readInviteesAside } from "./pasted-text"
 
 const known = ({ id, name, unit, post }: Pick<Invitee, "name" | "unit" | "post"> & { id: string }): Invitee => ({
   key: id,
@@ -90,19 +89,22 @@ async function withKnownNames(tx: Tx, actor: Actor, addresses: readonly PastedNa
   })
 }
 
-/** `listed`: those who come anyway, and are therefore not what a near name means. */
-async function pastedPeople(actor: Actor, who: WhoFields, listed: readonly Invitee[], tx: Tx): Promise<Invited> {
+/** Repeats and people who are taken out again may bring a longer list within MOST_PEOPLE, but not one of twice that length. */
+const MOST_PASTED = 2 * MOST_PEOPLE
+
+/** `listed`: those who come anyway, and are therefore not what a near name means. Null if the text names too many. */
+async function pastedPeople(actor: Actor, who: WhoFields, listed: readonly Invitee[], tx: Tx): Promise<Invited | null> {
   const paragraph = await invitedByParagraph(tx, actor, who.names)
-  if (paragraph) return paragraph
+  if (paragraph) return paragraph.people.length > MOST_PASTED ? null : paragraph
   const unitNames = who.names !== "" ? await loadUnitNames(tx, actor) : []
-  const bare = takeBareAddresses(who.names)
-  const { names, unread } = await readPastedText(bare.rest, unitNames)
+  const { names, addresses, unread } = await readInviteesAside(who.names, unitNames)
+  if (names.length + addresses.length > MOST_PASTED) return null
   const listedIds = listed.map(({ key }) => key)
   // The body is the group that such words name.
   const units = await unitsByOtherName(tx)
   const knownUnits = [...new Set([...unitNames, ...listed.map(({ unit }) => unit)])]
   const ownPhoneOf = await ownPhoneFinder(tx, actor)
-  const wanted = [...names, ...(await withKnownNames(tx, actor, bare.names))]
+  const wanted = [...names, ...(await withKnownNames(tx, actor, addresses))]
     .filter(({ doubt }) => doubt !== "group" || who.bodyId === "")
     .map((pasted) => ({
       ...pasted,
@@ -214,6 +216,7 @@ export async function invitedBy(
   const rows = await tx.person.findMany({ where: { id: { in: who.personIds }, AND: allowed } })
   const picked = rows.map(known).sort((a, b) => who.personIds.indexOf(a.key) - who.personIds.indexOf(b.key))
   const pasted = await pastedPeople(actor, who, [...members, ...picked], tx)
+  if (!pasted) return refuse({ code: "meeting_too_large", most: MOST_PEOPLE })
   const places = (who.places ?? []).map(
     ({ askedFor: post, phone, email, ...place }): Invitee => ({
       ...place,

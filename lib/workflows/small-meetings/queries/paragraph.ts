@@ -1,12 +1,15 @@
 import { withoutCalls } from "@/lib/core/meetings/rules/call-text"
 import { isPendingName } from "@/lib/core/people/rules/import/placeholder-text"
 import type { Actor } from "@/lib/kernel/actor"
+import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
+import { isShortText } from "@/lib/platform/short-text"
 import { loadKnowledge } from "@/lib/workflows/placeholders/queries/knowledge"
 import { readAttendees, spansWith } from "@/lib/workflows/placeholders/rules/paste/attendees"
 import { lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
 import { hasWords, markLine, splitLines, unusedWords } from "@/lib/workflows/placeholders/rules/paste/marks"
 import { lineDigest } from "@/lib/workflows/placeholders/rules/paste/read-paste"
+import type { OfficeKnowledge } from "@/lib/workflows/placeholders/schema/paste"
 import type { Invited, Invitee } from "../schema/people"
 
 const NO_CONTACT = { name: "", phone: "", email: "" }
@@ -15,15 +18,9 @@ const NO_CONTACT = { name: "", phone: "", email: "" }
 const isListRow = (line: string): boolean =>
   /\t|\d{7}|@/u.test(line) || line.split(/[\s,，()（）]/u).some(isPendingName)
 
-/**
- * The people and places of a notice's paragraph of attendees. Null for a list of names. What is doubtful is left for the table of
- * places, which opens with this text.
- */
-export async function invitedByParagraph(tx: Tx, actor: Actor, text: string): Promise<Invited | null> {
+export async function readParagraphHere(text: string, known: OfficeKnowledge): Promise<Invited | null> {
   const lines = splitLines(text.trim())
-  const written = lines.filter(hasWords)
-  if (withoutCalls(text) !== text || written.filter(isListRow).length * 2 >= written.length) return null
-  const lookup = lookupIn(await loadKnowledge(tx, actor, text))
+  const lookup = lookupIn(known)
   const attendees = readAttendees(lines, lookup)
   const { mentions } = attendees
   const places = mentions.filter(({ readings, doubt }) => readings[0].person === null && doubt === null)
@@ -68,4 +65,20 @@ export async function invitedByParagraph(tx: Tx, actor: Actor, text: string): Pr
     unread: [],
     paragraph: { source, settledLines, open: offered.length + unusedWords(source).length },
   }
+}
+
+const readParagraphAside = runAside(
+  "lib/workflows/small-meetings/queries/paragraph",
+  { readParagraphHere },
+  { unless: isShortText },
+)
+
+/**
+ * The people and places of a notice's paragraph of attendees. Null for a list of names. What is doubtful is left for the table of
+ * places, which opens with this text.
+ */
+export async function invitedByParagraph(tx: Tx, actor: Actor, text: string): Promise<Invited | null> {
+  const written = splitLines(text.trim()).filter(hasWords)
+  if (withoutCalls(text) !== text || written.filter(isListRow).length * 2 >= written.length) return null
+  return readParagraphAside(text, await loadKnowledge(tx, actor, text))
 }

@@ -13,7 +13,7 @@ import { type QuickSeating, seatInTypedOrder } from "../rules/quick-chart"
 import { MOST_ON_A4 } from "../rules/seating-defaults"
 import type { PastedName } from "../schema/people"
 import { MAX_QUICK_PEOPLE, type QuickChartInput } from "../schema/quick-chart"
-import { readPastedText } from "./pasted-text"
+import { readNamesAside } from "./pasted-text"
 
 export type QuickChart = {
   /** Null without a readable name. */
@@ -35,8 +35,8 @@ export async function previewQuickChart(
   locale: Locale,
 ): Promise<Outcome<QuickChart>> {
   if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })
-  const hosts = await readPastedText(input.names)
-  const visitors = await readPastedText(input.visitors)
+  const hosts = await readNamesAside(input.names)
+  const visitors = await readNamesAside(input.visitors)
   const all = [...hosts.names, ...visitors.names]
   const count = all.filter(getsSeat).length
   if (count > MAX_QUICK_PEOPLE) return refuse({ code: "meeting_too_large", most: MAX_QUICK_PEOPLE })

@@ -8,13 +8,14 @@ import { checkQuotedDate } from "@/lib/session/series/queries/quoted-date"
 import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
 import { loadKnowledge } from "@/lib/workflows/placeholders/queries/knowledge"
 import { loadParagraph, loadPlaces } from "@/lib/workflows/placeholders/queries/places"
+import { readPasteAside } from "@/lib/workflows/placeholders/queries/read-text"
 import type { ReplyRow } from "@/lib/workflows/placeholders/rules/paste/draft"
-import { type Lookup, lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
+import { lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
 import { splitLines, unusedWords } from "@/lib/workflows/placeholders/rules/paste/marks"
-import { type PasteReading, readPaste } from "@/lib/workflows/placeholders/rules/paste/read-paste"
+import type { PasteReading } from "@/lib/workflows/placeholders/rules/paste/read-paste"
 import { withoutNotice } from "@/lib/workflows/placeholders/rules/paste/reply-form"
 import { proposeForRow } from "@/lib/workflows/placeholders/rules/paste/typed-name"
-import { PASTE_LIMITS, type Proposal } from "@/lib/workflows/placeholders/schema/paste"
+import { type OfficeKnowledge, PASTE_LIMITS, type Proposal } from "@/lib/workflows/placeholders/schema/paste"
 import type { PasteInput, TypedInput } from "../schema"
 import { mayEnterReplies, type UnitTable, unitsIn } from "./table"
 
@@ -32,7 +33,7 @@ async function loadSituation(
   eventId: string,
   text: string,
   now: Date,
-): Promise<Outcome<{ rows: ReplyRow[]; lookup: Lookup }>> {
+): Promise<Outcome<{ rows: ReplyRow[]; known: OfficeKnowledge }>> {
   const access = await checkReader(actor, eventId)
   if (!access.ok) return access
   const places = await loadPlaces(actor, access.value, now)
@@ -49,7 +50,7 @@ async function loadSituation(
   const silent = new Set(members.filter(({ standing }) => standing === "unanswered").map(({ id }) => id))
   return accept({
     rows: places.map((row) => ({ ...row, isSilent: silent.has(row.id) })),
-    lookup: lookupIn(await loadKnowledge(db(), actor, text, unitsIn(places))),
+    known: await loadKnowledge(db(), actor, text, unitsIn(places)),
   })
 }
 
@@ -66,11 +67,11 @@ export async function readPastedPlaces(
   const dated = await checkQuotedDate(db(), eventId, text)
   if (!dated.ok) return dated
   const lines = rereads ? [] : await db().pastedLine.findMany({ where: { eventId } })
-  const { rows, lookup } = situation.value
-  const reading = readPaste(
+  const { rows, known } = situation.value
+  const reading = await readPasteAside(
     text.trimEnd(),
     { rows, dealtWith: new Set(lines.map(({ digest }) => digest)) },
-    lookup,
+    known,
     kind,
   )
   // What the meeting's own paragraph proposes cannot make the table differ from it.
@@ -99,7 +100,7 @@ export async function readTypedName(
   if (!situation.ok) return situation
   const row = situation.value.rows.find((place) => place.id === id)
   if (!row) return refuse({ code: "no_such_person" })
-  const proposal = proposeForRow(text, row, situation.value.lookup)
+  const proposal = proposeForRow(text, row, lookupIn(situation.value.known))
   return proposal ? accept(proposal) : refuse({ code: "given_name_unread" })
 }
 

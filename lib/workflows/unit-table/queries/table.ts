@@ -11,8 +11,8 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { loadKnowledge } from "@/lib/workflows/placeholders/queries/knowledge"
 import { loadParagraph, loadPlaces } from "@/lib/workflows/placeholders/queries/places"
-import { asNamed, lookupIn } from "@/lib/workflows/placeholders/rules/paste/lookup"
-import { compareWithParagraph } from "@/lib/workflows/placeholders/rules/paste/read-paste"
+import { compareParagraphAside } from "@/lib/workflows/placeholders/queries/read-text"
+import { asNamed } from "@/lib/workflows/placeholders/rules/paste/lookup"
 import type { NamedPerson } from "@/lib/workflows/placeholders/schema/changes"
 import type { OfficeKnowledge, ParagraphDifferences } from "@/lib/workflows/placeholders/schema/paste"
 import type { PlaceRow } from "@/lib/workflows/placeholders/schema/place"
@@ -62,13 +62,10 @@ async function loadDifferences(actor: Actor, text: string, rows: readonly PlaceR
     where: { id: { in: rows.map(({ id }) => id) }, scopes: { some: { agendaItems: { isEmpty: false } } } },
     select: { id: true },
   })
-  const lookup = lookupIn(await loadKnowledge(db(), actor, text, unitsIn(rows)))
+  const known = await loadKnowledge(db(), actor, text, unitsIn(rows))
   const all = rows.map((row) => ({ ...row, isSilent: false }))
   const throughout = all.filter((row) => forItems.every(({ id }) => id !== row.id))
-  return {
-    onlyInTable: compareWithParagraph(text, throughout, lookup).onlyInTable,
-    onlyInText: compareWithParagraph(text, all, lookup).onlyInText,
-  }
+  return compareParagraphAside(text, { all, throughout }, known)
 }
 
 /** The table of places with what its cells offer. Null for an event that the actor may not see, and for door staff. */

@@ -53,10 +53,9 @@ import {
   unitAgentInput,
 } from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
-import { importChain } from "@/lib/session/unit-receipts/store/chain"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
-import { importReplies } from "@/lib/session/unit-receipts/store/import"
 import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/replies"
+import { importChain, importReplies } from "@/lib/workflows/editing/store/aside"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { findPreviewOfReply } from "@/lib/workflows/late-change/queries/offered"
 import { returnToWork } from "@/lib/workflows/late-change/store/resume-work"
@@ -135,20 +134,22 @@ const previewFile = runAside("lib/session/unit-receipts/queries/import", { encod
 export const previewRepliesAction = timedAction("receipt.preview", repliesFileInput, (actor, input) =>
   importUpload(input.file, (file) => previewFile(actor, { ...input, file })),
 )
+const confirmReplies = runAside("lib/workflows/editing/store/aside", { importReplies }, { writes: true })
 export const importRepliesAction = timedAction(
   "receipt.import",
   repliesFileInput.extend({ digest: z.string().length(64) }),
-  (actor, input, now) => importUpload(input.file, (file) => editPlan(importReplies)(actor, { ...input, file }, now)),
+  (actor, input, now) => importUpload(input.file, (file) => confirmReplies(actor, { ...input, file }, now)),
   again,
 )
 const previewChain = runAside("lib/session/unit-receipts/queries/chain", { encodedChainPreview })
 export const previewChainAction = timedAction("receipt.preview", chainInput, (actor, input) =>
   importUpload(input.file, (file) => previewChain(actor, { ...input, file })),
 )
+const confirmChain = runAside("lib/workflows/editing/store/aside", { importChain }, { writes: true })
 export const importChainAction = timedAction(
   "receipt.import",
   chainInput.extend({ digest: z.string().length(64) }),
-  (actor, input, now) => importUpload(input.file, (file) => editPlan(importChain)(actor, { ...input, file }, now)),
+  (actor, input, now) => importUpload(input.file, (file) => confirmChain(actor, { ...input, file }, now)),
   again,
 )
 export const adoptRepliesAction = timedAction("receipt.check", adoptRepliesInput, editPlan(adoptReplies), again)

@@ -22,8 +22,15 @@ export function readNameList(text: string, line: number, range: Range, lookup: L
     return " ".repeat(written.length)
   })
   const read = readAttendees([names], lookup)
-  const callOf = ({ range: { to } }: Mention): (typeof calls)[number] | undefined =>
-    calls.find(({ from }) => from >= to && !/[、，,；;]/u.test(names.slice(to, from)))
+  const starts = new Set(calls.map(({ from }) => from))
+  // By offset, the call that follows before the next separator.
+  const callAhead = new Array<(typeof calls)[number] | undefined>(names.length)
+  for (const call of calls)
+    for (let at = call.from; at >= 0; at--) {
+      if (at < call.from && (starts.has(at) || /[、，,；;]/u.test(names.charAt(at)))) break
+      callAhead[at] = call
+    }
+  const callOf = ({ range: { to } }: Mention): (typeof calls)[number] | undefined => callAhead[to]
   const spans = [
     ...(read.spans[0] ?? []),
     ...read.mentions

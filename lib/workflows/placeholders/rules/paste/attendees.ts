@@ -1,11 +1,12 @@
 import { NUMBERING } from "@/lib/core/people/rules/import/words"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Doubt, Invitation, Mention, Span } from "../../schema/paste"
 import type { Lookup } from "./lookup"
 import { textAt } from "./marks"
 import { type At, NO_ASK, Paragraph, type Run } from "./paragraph"
 import { isTitle, readHolders, readPersonPhrase } from "./person-phrase"
 import { type PhraseDetails, readDetails, readException } from "./phrase-details"
-import { type Phrase, splitPhrases } from "./phrases"
+import { LONGEST_PHRASE, type Phrase, splitPhrases } from "./phrases"
 import { type CalledUnits, endsAsAsk, isOwnAsk, readUnitPhrase } from "./unit-phrase"
 
 /** `spans`: by line. `callsUnits`: the text is a paragraph that lists units or calls a group, and no list with one entry in each line. */
@@ -14,14 +15,19 @@ export type Attendees = { readonly mentions: Mention[]; readonly spans: Span[][]
 const LABEL =
   /^\s*(?:(出席|参会|参加|与会|列席)(?:会议)?的?(?:人员|范围|对象|单位|领导|人)?(?:[及和]范围)?|(attendees|participants|observers|invited))\s*(?:[:：]|$)/iu
 
-function mentionsOfRun({ units, asks }: Run, trustsNew: boolean): Mention[] {
+/** Places that one text can call for, and requirements for one list of units. Words beyond these stay unused. */
+const MOST_MENTIONS = 2000
+const MOST_ASKS = 10
+
+type Counted = Mention & { readonly count?: number }
+
+function mentionsOfRun({ units, asks }: Run, trustsNew: boolean): Counted[] {
   return units.flatMap(({ each, isSure, isNew, isObserver, line, range }) =>
     each.flatMap(([first, ...others]) =>
-      (asks.length > 0 ? asks : [NO_ASK]).flatMap(({ text, count, isDoubtful }) => {
+      (asks.length > 0 ? asks : [NO_ASK]).map(({ text, count, isDoubtful }): Counted => {
         const reading = (unit: string): Invitation => ({ unit, askedFor: text, isObserver, person: null })
         const doubt: Doubt | null = !isSure ? "unit" : isNew && !trustsNew ? "newUnit" : isDoubtful ? "count" : null
-        const mention: Mention = { line, range, readings: [reading(first), ...others.map(reading)], doubt }
-        return new Array<Mention>(count ?? 1).fill(mention)
+        return { line, range, readings: [reading(first), ...others.map(reading)], doubt, count: count ?? 1 }
       }),
     ),
   )
@@ -74,7 +80,7 @@ function readUnits(paragraph: Paragraph, at: At, text: string, phrase: Phrase, d
     range: { from: at.range.from + from, to: at.range.from + to },
   })
   // 区财政局：张三 is a heading for names.
-  const following = paragraph.lines[at.line]?.slice(phrase.to + 1).trim() ?? ""
+  const following = paragraph.lines[at.line]?.slice(phrase.to + 1, phrase.to + LONGEST_PHRASE).trim() ?? ""
   const [next] = /[:：]/u.test(phrase.after) ? splitPhrases(following, 0, paragraph.lookup) : []
   if (next && read.ask === "" && !isOwnAsk(textAt(following, readDetails(following, next).core) || "负责人"))
     return false
@@ -100,6 +106,10 @@ function readUnits(paragraph: Paragraph, at: At, text: string, phrase: Phrase, d
 }
 
 function readPhrase(paragraph: Paragraph, line: number, phrase: Phrase): void {
+  if (phrase.to - phrase.from > LONGEST_PHRASE) {
+    paragraph.lastWasPerson = false
+    return
+  }
   const details = readDetails(paragraph.lines[line] ?? "", phrase)
   const at = { line, range: details.core }
   const text = textAt(paragraph.lines[line] ?? "", details.core)
@@ -149,7 +159,7 @@ function readCore(
     return false
   } else if (readHolders(text, lookup).some(({ doubt }) => doubt === null) && !(run && /[及和与]/u.test(phrase.before)))
     paragraph.titles.push({ ...at, text })
-  else if (run && !isUnit && isOwnAsk(text)) {
+  else if (run && run.asks.length < MOST_ASKS && !isUnit && isOwnAsk(text)) {
     paragraph.addAsk(run, text, details, run.asks.length > 0 && /[，,]/u.test(phrase.before))
     paragraph.use(at)
   } else return readUnknown(paragraph, at, text, phrase, details)
@@ -163,7 +173,8 @@ function readUnknown(paragraph: Paragraph, at: At, text: string, phrase: Phrase,
     paragraph.readPerson(at, person, details)
   else if (isTitle(text) && (!units || units.isNew) && phrase.after === "、") {
     // 区政府党组成员、办公室主任孙立新: the name decides what the title is.
-    const rest = paragraph.lines[at.line]?.slice(phrase.to + 1).split(/[，,；;。]/u)[0] ?? ""
+    const rest =
+      paragraph.lines[at.line]?.slice(phrase.to + 1, phrase.to + LONGEST_PHRASE).split(/[，,；;。]/u)[0] ?? ""
     const isBeforeName = rest
       .split("、")
       .some((part) => [false, true].some((isNew) => readPersonPhrase(part, paragraph.lookup, isNew)))
@@ -189,20 +200,26 @@ export function readAttendees(lines: readonly string[], lookup: Lookup): Attende
   reader.endSentence()
   // An unknown word may only end as a unit's name does. Without a directory, a list of such words is all there is to go by.
   const trustsNew = lookup.units.length === 0 && reader.callsUnits
-  const all = reader.found.flatMap((found) => ("units" in found ? mentionsOfRun(found, trustsNew) : found))
+  const all = reader.found.flatMap((found): Counted | Counted[] =>
+    "units" in found ? mentionsOfRun(found, trustsNew) : found,
+  )
   const firsts = new Map(all.toReversed().map((mention) => [identity(mention), mention]))
-  const mentions = all.filter((mention) => firsts.get(identity(mention))?.range === mention.range)
-  for (const { line, range } of all.filter(({ doubt }) => doubt !== "unit"))
-    reader.spans[line]?.push({ ...range, use: "understood" })
+  const mentions: Mention[] = []
+  for (const { count = 1, ...mention } of all) {
+    const { line, range, doubt } = mention
+    const isFirst = firsts.get(identity(mention))?.range === range
+    if (isFirst && mentions.length + count > MOST_MENTIONS) continue
+    if (isFirst) mentions.push(...new Array<Mention>(count).fill(mention))
+    if (doubt !== "unit") reader.spans[line]?.push({ ...range, use: "understood" })
+  }
   return { mentions, spans: reader.spans, callsUnits: reader.callsUnits }
 }
 
 /** The spans of a paragraph, with those of the mentions that make a row. */
 export function spansWith({ spans }: Attendees, mentions: readonly Mention[]): Span[][] {
+  const byLine = groupedBy(mentions, ({ line }) => line)
   return spans.map((own, at) => [
     ...own,
-    ...mentions
-      .filter(({ line }) => line === at)
-      .map(({ range, doubt }): Span => ({ ...range, use: doubt ? "offered" : "used" })),
+    ...(byLine.get(at) ?? []).map(({ range, doubt }): Span => ({ ...range, use: doubt ? "offered" : "used" })),
   ])
 }

@@ -16,7 +16,12 @@ type Drafted = Proposal & { readonly row: ReplyRow | null; readonly name: string
 
 /** The table as the replies so far would leave it. Of two replies about one place the later stands. */
 export class Draft {
-  drafted: Drafted[] = []
+  /** In the order in which they were proposed. */
+  readonly drafted = new Set<Drafted>()
+  last: Drafted | undefined
+  /** The names for which a new row is proposed. */
+  readonly addedNames = new Set<string>()
+  private readonly byRow = new Map<ReplyRow, Drafted[]>()
   /** Words that need no row, by line. */
   readonly understood: (Range & { line: number })[] = []
 
@@ -26,7 +31,7 @@ export class Draft {
   ) {}
 
   draftOf(row: ReplyRow): Drafted | undefined {
-    return this.drafted.find((each) => each.row === row)
+    return this.byRow.get(row)?.[0]
   }
 
   holder(row: ReplyRow): string {
@@ -38,7 +43,8 @@ export class Draft {
   }
 
   rowHolding(name: string, unit: string): ReplyRow | undefined {
-    const holders = this.rows.filter((row) => nameKey(this.holder(row)) === nameKey(name))
+    const key = nameKey(name)
+    const holders = this.rows.filter((row) => nameKey(this.holder(row)) === key)
     return holders.find((row) => row.unit === unit) ?? holders.find((row) => !row.isUnitPlace && holders.length === 1)
   }
 
@@ -53,7 +59,7 @@ export class Draft {
   }
 
   understand(line: number, words: readonly Range[]): undefined {
-    this.understood.push(...words.map(({ from, to }) => ({ line, from, to })))
+    for (const { from, to } of words) this.understood.push({ line, from, to })
   }
 
   propose(next: Drafted): undefined {
@@ -63,7 +69,12 @@ export class Draft {
     // A doubt must not cost a clear name that is not saved yet, so it is offered beside it.
     const kept = isNamed && next.doubt && !earlier.doubt ? earlier : undefined
     if (earlier && !kept) this.understand(earlier.line, earlier.words)
-    this.drafted = [...this.drafted.filter((each) => each === kept || !each.row || each.row !== next.row), next]
+    if (next.row) {
+      for (const replaced of this.byRow.get(next.row) ?? []) if (replaced !== kept) this.drafted.delete(replaced)
+      this.byRow.set(next.row, kept ? [kept, next] : [next])
+    } else this.addedNames.add(next.name)
+    this.drafted.add(next)
+    this.last = next
   }
 
   /** Somebody who has another unit's place is only a namesake. */

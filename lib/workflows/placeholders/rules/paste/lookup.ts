@@ -45,6 +45,7 @@ export function lookupIn(known: OfficeKnowledge): Lookup {
   const byKey = groupedBy(spellings, ({ text }) => unitKey(text))
   const byName = new Map(known.units.map((unit) => [unit.name, unit]))
   const names = [...byName.keys()]
+  const towns = groupedBy(names, (name) => name.replace(/(?<=..)(?:镇|乡|街道)$/u, ""))
   const signs = new Set(names.join(""))
   const people = groupedBy(known.people, ({ name }) => nameKey(name))
   const matches = new Map<string, UnitMatch | null>()
@@ -53,7 +54,7 @@ export function lookupIn(known: OfficeKnowledge): Lookup {
     if (byName.has(text)) return { units: [text], isSure: true }
     const spelled = [...new Set(byKey.get(unitKey(text))?.map(({ name }) => name))]
     // 龙泉 may be 龙泉镇, unless somebody is called so.
-    const town = names.find((name) => name !== text && name.replace(/(?<=..)(?:镇|乡|街道)$/u, "") === text)
+    const town = towns.get(text)?.[0]
     if (town && spelled.length === 0 && !people.has(nameKey(text))) return { units: [town], isSure: false }
     const mayBeShort = /^\p{sc=Han}{3,}$/u.test(text) && signs.has(text.charAt(text.length - 1))
     const { sure, possible } =

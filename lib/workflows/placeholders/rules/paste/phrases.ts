@@ -7,6 +7,9 @@ import { endsAsAsk } from "./unit-phrase"
 /** `before`: the mark or conjunction that leads to it; "" at the start of a line. `after`: the marks that follow. */
 export type Phrase = Range & { readonly before: string; readonly after: string }
 
+/** A longer phrase is prose: it names no unit or person, and stays unused. */
+export const LONGEST_PHRASE = 200
+
 const MARK =
   /[、，,；;。：:\t/]|\.(?=\s|$)(?<!\b(?:\p{Lu}|Dr|Mrs?|Ms|St|Prof)\.)|(?<=[\p{sc=Han}）)])\s+(?=\p{sc=Han})/uy
 const CONJUNCTION = /以及|及其|[及和与]| and | & /gu
@@ -21,9 +24,10 @@ function cutAtMarks(written: string, start: number): Phrase[] {
   let from = start
   let depth = 0
   let before = ""
+  const lastCloser = Math.max(...[...")）》"].map((closer) => line.lastIndexOf(closer)))
   for (let at = start; at <= line.length; at++) {
     const sign = line.charAt(at)
-    if (/[(（《]/u.test(sign) && /[)）》]/u.test(line.slice(at))) depth++
+    if (/[(（《]/u.test(sign) && at < lastCloser) depth++
     else if (/[)）》]/u.test(sign)) depth = Math.max(0, depth - 1)
     MARK.lastIndex = at
     // 王　芳 is one name.
@@ -45,9 +49,8 @@ function cutAtMarks(written: string, start: number): Phrase[] {
 }
 
 /** 和 also stands inside 发展和改革局 and 分管教育和卫生的负责人, so it divides only behind something complete. */
-function cutAtConjunctions(line: string, phrase: Phrase, lookup: Lookup): Phrase[] {
-  const text = textAt(line, phrase)
-  for (const { 0: word, index } of text.matchAll(CONJUNCTION)) {
+function findConjunction(text: string, lookup: Lookup): { word: string; index: number } | null {
+  for (const { 0: word, index } of text.slice(0, LONGEST_PHRASE).matchAll(CONJUNCTION)) {
     const left = text.slice(0, index)
     const isInUnit = lookup.units.some(({ name }) =>
       name.includes(text.slice(Math.max(0, index - 2), index + word.length + 2)),
@@ -60,10 +63,20 @@ function cutAtConjunctions(line: string, phrase: Phrase, lookup: Lookup): Phrase
       /\d[人名位]$|[)）]$/u.test(left) ||
       (left.length > 2 && !left.includes("分管") && ["unit", "either"].includes(kindOfWord(left)))
     if (isInUnit || !isComplete || /[(（][^)）]*$/u.test(left) || text.length - index - word.length < 2) continue
-    const rest = { ...phrase, from: phrase.from + index + word.length, before: word }
-    return [{ ...phrase, to: phrase.from + index, after: word }, ...cutAtConjunctions(line, rest, lookup)]
+    return { word, index }
   }
-  return [phrase]
+  return null
+}
+
+function cutAtConjunctions(line: string, phrase: Phrase, lookup: Lookup): Phrase[] {
+  const parts: Phrase[] = []
+  for (let rest = phrase; ; ) {
+    const found = findConjunction(textAt(line, rest), lookup)
+    if (!found) return [...parts, rest]
+    const to = rest.from + found.index
+    parts.push({ ...rest, to, after: found.word })
+    rest = { ...rest, from: to + found.word.length, before: found.word }
+  }
 }
 
 /** The phrases of a line from `start` on. A list inside one requirement, as in 分管教育、卫生的负责人, stays together. */
@@ -74,6 +87,7 @@ export function splitPhrases(line: string, start: number, lookup: Lookup): Phras
     const lastText = last ? textAt(line, last) : ""
     if (
       last?.after === "、" &&
+      lastText.length <= LONGEST_PHRASE &&
       /(?:分管|负责(?!人|同志))[^()（）]{1,30}$/u.test(lastText) &&
       !endsAsAsk(lastText.replace(/各?(?:\d\d?|[一二两三])[人名位]$|[(（][^()（）]{0,60}[)）]$/u, ""))
     )

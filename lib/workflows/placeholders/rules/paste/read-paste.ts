@@ -97,8 +97,9 @@ function readParagraph(
   const { mentions, callsUnits } = attendees
   const digests = lines.map((line) => lineDigest(line))
   const rows = pairWithRows(table.rows, mentions)
+  const pairedAt = [...rows.keys()].filter((at) => rows[at])
   const proposed = mentions.flatMap((mention, at) => {
-    const next = rows.find((row, other) => row && other > at)
+    const next = rows[pairedAt.find((other) => other > at) ?? -1]
     const proposal = table.dealtWith.has(digests[mention.line] ?? "") ? null : proposalFor(mention, rows[at], next)
     return proposal ? { proposal, mention: { ...mention, doubt: proposal.doubt } } : []
   })
@@ -137,8 +138,9 @@ export function readPaste(text: string, table: Table, lookup: Lookup, kind?: Pas
   const fresh = { ...table, dealtWith: new Set<string>() }
   const unused = (read: PasteReading): number => unusedWords(read.lines).join("").length
   const paragraph = readParagraph(lines, fresh, lookup)
-  const isParagraph = paragraph.isLikely && unused(paragraph) < unused(readReplies(lines, fresh, lookup))
-  return readPaste(text, table, lookup, isParagraph ? "paragraph" : "replies")
+  const replies = readReplies(lines, fresh, lookup)
+  const better = paragraph.isLikely && unused(paragraph) < unused(replies) ? paragraph : replies
+  return table.dealtWith.size === 0 ? better : readPaste(text, table, lookup, better.kind)
 }
 
 /** Whom only the table invites, and whom only the paragraph calls. Words that are in doubt count for neither. */

@@ -1,4 +1,5 @@
 import { kindOfWord } from "@/lib/core/people/rules/import/words"
+import { oncePer } from "@/lib/kernel/recent"
 import { LONGEST, type NamedPerson, type PlaceChange } from "../../schema/changes"
 import type { Doubt, Proposal, Range, Span } from "../../schema/paste"
 import { Draft, type ReplyRow } from "./draft"
@@ -16,10 +17,16 @@ const mapOptions = (
   change: (person: NamedPerson) => PlaceChange,
 ): Options => [change(first), ...others.map(change)]
 
+/** A line may name thousands, and each of them asks this. */
+const summary = oncePer(({ tokens }: Reply) => ({
+  attends: tokens.some(({ kind }) => kind === "attends"),
+  tokens: new Set(tokens),
+}))
+
 function proposeRow(draft: Draft, reply: Reply, who: Identified, words: readonly Range[]): undefined {
   const { unit, line } = reply
   const { name } = who.options[0]
-  if (draft.drafted.some((each) => !each.row && each.name === name)) return draft.understand(line, words)
+  if (draft.addedNames.has(name)) return draft.understand(line, words)
   const options = mapOptions(who, (person) => ({
     kind: "add",
     unit,
@@ -98,14 +105,10 @@ function proposeName(draft: Draft, reply: Reply, written: WrittenPerson, doubt: 
   const row = draft.freePlace(unit, person) ?? excused
   if (!row) return proposeRow(draft, reply, who, words)
   // Any short word of a chat can look like a name, and a liaison may only be the writer.
-  const isBare =
-    person.personId === null &&
-    !isOwnUnit &&
-    written.details.length === 0 &&
-    !reply.tokens.some(({ kind }) => kind === "attends")
+  const isBare = person.personId === null && !isOwnUnit && written.details.length === 0 && !summary(reply).attends
   const isOdd =
     person.personId === null &&
-    (kindOfWord(person.name) === "perhaps" || written.details.some((token) => !reply.tokens.includes(token)))
+    (kindOfWord(person.name) === "perhaps" || written.details.some((token) => !summary(reply).tokens.has(token)))
   const isLiaison = person.personId !== null && person.personId === draft.lookup.unitNamed(unit)?.liaisonId
   const options = mapOptions(who, (each) => ({
     kind: "name",
@@ -212,15 +215,14 @@ function readReply(draft: Draft, written: Reply, text: string): void {
   const { is, coming, reason, bystanders, isDoubtful } = statement
   const doubt = isDoubtful ? "words" : reply.isSure ? null : "unit"
   const why = reason.length > 0 ? text.slice(reason[0]?.from, reason.at(-1)?.to).slice(0, LONGEST.reason) : ""
-  const before = draft.drafted.at(-1)
+  const before = draft.last
   const count = draft.understood.length
   if (is === "names") for (const person of coming) proposeName(draft, reply, person, doubt)
   else if (is === "swap" || is === "substitute") proposeReplacement(draft, reply, statement, why, doubt)
   else if (is === "leave") proposeLeave(draft, reply, statement, why, doubt)
   else if (is === "received" && !doubt) proposeAcknowledgement(draft, reply)
   // A reply that came to nothing stays unused as a whole.
-  const isRead =
-    (is === "received" && !isDoubtful) || draft.drafted.at(-1) !== before || draft.understood.length > count
+  const isRead = (is === "received" && !isDoubtful) || draft.last !== before || draft.understood.length > count
   const needsNoRow = reply.tokens.filter(
     ({ kind }) => !["name", "title", "post", "phone", "email", "word", "time"].includes(kind),
   )
@@ -237,10 +239,10 @@ export function proposeReplies(
   const draft = new Draft(rows, lookup)
   for (const reply of replies) readReply(draft, reply, lines[reply.line] ?? "")
   return {
-    proposals: draft.drafted.map(({ line, options, doubt }) => ({ line, options, doubt })),
+    proposals: [...draft.drafted].map(({ line, options, doubt }) => ({ line, options, doubt })),
     spans: [
       ...draft.understood.map((range) => ({ ...range, use: "understood" as const })),
-      ...draft.drafted.flatMap(({ line, words, doubt }) =>
+      ...[...draft.drafted].flatMap(({ line, words, doubt }) =>
         words.map(({ from, to }) => ({ line, from, to, use: doubt ? ("offered" as const) : ("used" as const) })),
       ),
     ],

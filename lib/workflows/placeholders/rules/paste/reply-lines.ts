@@ -42,9 +42,12 @@ function chainPreamble(lines: readonly string[]): Set<number> {
 function splitAtUnits(tokens: readonly Token[], lookup: Lookup): Token[][] {
   const parts: Token[][] = [[]]
   const unitOf = ({ text }: Token): string | undefined => lookup.findUnit(text)?.units[0]
+  let earlier: Token | undefined
   for (const token of tokens) {
-    const earlier = parts.at(-1)?.find(({ kind }) => kind === "unit")
-    if (token.kind === "unit" && earlier && unitOf(earlier) !== unitOf(token)) parts.push([])
+    if (token.kind === "unit") {
+      if (earlier && unitOf(earlier) !== unitOf(token)) parts.push([])
+      earlier = token
+    }
     parts.at(-1)?.push(token)
   }
   return parts

@@ -159,12 +159,9 @@ export function readStatement(reply: Reply, lookup: Lookup): Statement {
     reason = [],
     isDoubtful,
   } = meaningOf(tokens, people, lookup.unitNamed(reply.unit)?.headId, lookup)
-  const details = people.flatMap((person) => person.details)
+  const readAt = new Set([...reason, ...people.flatMap((person) => person.details)].map(({ from }) => from))
   const isUnread = (token: Token): boolean =>
-    /[?？]/u.test(token.text) ||
-    ((token.kind === "word" || token.kind === "time") &&
-      !reason.includes(token) &&
-      !details.some(({ from }) => from === token.from))
+    /[?？]/u.test(token.text) || ((token.kind === "word" || token.kind === "time") && !readAt.has(token.from))
   const bystanders = bystander?.isSure ? [bystander.name] : []
   return { is, coming, absent, reason, bystanders, isDoubtful: isDoubtful === true || tokens.some(isUnread) }
 }

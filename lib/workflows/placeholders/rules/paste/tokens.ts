@@ -77,6 +77,8 @@ const PATTERNS: readonly (readonly [TokenKind, RegExp])[] = [
 ]
 const LONGEST_HAN = 24
 const LONGEST_LATIN_WORDS = 8
+/** A longer run of unknown signs is prose, and is not searched for names. */
+const LONGEST_RUN = 100
 
 /** Where a name or a unit that begins here may end, the farthest first. */
 function possibleEnds(line: string, at: number): number[] {
@@ -133,6 +135,7 @@ function readRun(line: string, { from, to }: Range, before?: Token, after?: Toke
   const text = line.slice(from, to)
   const token = (kind: TokenKind): Token[] => [{ from, to, kind, text }]
   if (text === "") return []
+  if (text.length > LONGEST_RUN) return token("word")
   const cut = (at: number): Token[] => {
     const particle: Token = {
       from: from + at,
@@ -184,9 +187,10 @@ function joinNeighbours(tokens: readonly Token[]): Token[] {
 /** A word with a rare surname is a name where one is expected: beside a post that is nobody else's, or in 安监的常青也去. Between two names, 代表 is a verb. */
 function readInContext(tokens: readonly Token[]): Token[] {
   const words = tokens.filter(({ kind, text }) => kind !== "mark" || text.trim() !== "")
+  const positions = new Map(words.map((token, at) => [token, at]))
   const isName = (token: Token): boolean => {
     if (token.kind !== "word" || kindOfWord(token.text) !== "perhaps") return false
-    const at = words.indexOf(token)
+    const at = positions.get(token) ?? 0
     const isFreePost = (step: number): boolean =>
       words[at + step]?.kind === "post" &&
       !["name", "title"].includes(words[at + 2 * step]?.kind ?? "") &&

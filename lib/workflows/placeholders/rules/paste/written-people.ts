@@ -12,31 +12,46 @@ export type WrittenPerson = { readonly name: Token; readonly details: Token[] }
 
 export const isPerson = ({ kind }: Token): boolean => kind === "name" || kind === "title"
 
-const onlyPerson = (tokens: readonly Token[]): Token | undefined =>
-  tokens.filter(isPerson).length === 1 ? tokens.find(isPerson) : undefined
+const describes = ({ kind }: Token): boolean => ["post", "phone", "email", "mark", "filler"].includes(kind)
 
-/** The person whom a post, phone or address describes: 袁青松 镇长, or 副镇长毛小兵. */
-function ownerOf(tokens: readonly Token[], at: number): Token | undefined {
-  const describes = (token: Token): boolean => ["post", "phone", "email", "mark", "filler"].includes(token.kind)
-  const beforeAt = tokens.findLastIndex((token, place) => place < at && !describes(token))
-  const afterAt = tokens.findIndex((token, place) => place > at && !describes(token))
-  const [before, after] = [tokens[beforeAt], tokens[afterAt]].map((token) =>
-    token && isPerson(token) ? token : undefined,
-  )
-  if (tokens[at]?.kind !== "post" || !before || !after)
-    return tokens[at]?.kind === "post"
-      ? (before ?? after)
-      : (tokens.slice(0, at).findLast(isPerson) ?? onlyPerson(tokens))
-  const isParted = tokens.slice(beforeAt, at).some(({ text }) => /[，；;。]/u.test(text))
-  return beforeAt !== at - 1 && (afterAt === at + 1 || isParted) ? after : before
+/** For each token, the index of the nearest before it that fits; -1 if there is none. */
+function nearestBefore(tokens: readonly Token[], fits: (token: Token) => boolean): number[] {
+  let nearest = -1
+  return tokens.map((token, at) => {
+    const found = nearest
+    if (fits(token)) nearest = at
+    return found
+  })
+}
+
+/** Finds the person whom the post, phone or address at an index describes: 袁青松 镇长, or 副镇长毛小兵. */
+function ownerFinder(tokens: readonly Token[]): (at: number) => Token | undefined {
+  const last = tokens.length - 1
+  const wordBefore = nearestBefore(tokens, (token) => !describes(token))
+  const wordBeforeReversed = nearestBefore(tokens.toReversed(), (token) => !describes(token))
+  const personBefore = nearestBefore(tokens, isPerson)
+  const stopBefore = nearestBefore(tokens, ({ text }) => /[，；;。]/u.test(text))
+  const [first, second] = tokens.filter(isPerson)
+  return (at) => {
+    if (tokens[at]?.kind !== "post") return tokens[personBefore[at] ?? -1] ?? (second ? undefined : first)
+    const beforeAt = wordBefore[at] ?? -1
+    const afterAt = last - (wordBeforeReversed[last - at] ?? -1)
+    const [before, after] = [tokens[beforeAt], tokens[afterAt]].map((token) =>
+      token && isPerson(token) ? token : undefined,
+    )
+    if (!before || !after) return before ?? after
+    const isParted = (stopBefore[at] ?? -1) >= beforeAt
+    return beforeAt !== at - 1 && (afterAt === at + 1 || isParted) ? after : before
+  }
 }
 
 export function peopleIn(tokens: readonly Token[]): WrittenPerson[] {
   const people = tokens.filter(isPerson).map((name): WrittenPerson => ({ name, details: [] }))
+  const byName = new Map<Token | undefined, WrittenPerson>(people.map((person) => [person.name, person]))
+  const ownerAt = ownerFinder(tokens)
   for (const [at, token] of tokens.entries()) {
     if (!["post", "phone", "email"].includes(token.kind)) continue
-    const name = ownerOf(tokens, at)
-    const owner = people.find((person) => person.name === name)
+    const owner = byName.get(ownerAt(at))
     // A second number has no field, and stays unused.
     if (token.kind !== "post" && owner?.details.some(({ kind }) => kind === token.kind)) continue
     const previous = tokens[at - 1]
