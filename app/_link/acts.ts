@@ -1,4 +1,5 @@
 import type { FormName } from "@/components/session/itinerary/post-form"
+import type { LinkTopic } from "@/lib/core/accounts/schema/link-rights"
 import { replacesAbsence } from "@/lib/core/notices/queries/requests"
 import type { LinkHolder } from "@/lib/kernel/actor"
 
@@ -6,91 +7,89 @@ import type { LinkHolder } from "@/lib/kernel/actor"
  * Whether a post acts in the holder's name, so that an unknown phone is asked first (docs/design/access.md). A function says of the
  * posted fields that this one does not.
  */
-export type Decision = "asks" | "open" | ((fields: URLSearchParams, actor: LinkHolder) => boolean | Promise<boolean>)
+type Decision = "asks" | "open" | ((fields: URLSearchParams, actor: LinkHolder) => boolean | Promise<boolean>)
+
+/** `topic`: what the link must be allowed to write. `isReversible`: the office sees the result and can take it back (`isLinkEnough`). */
+export type Act = { readonly topic: LinkTopic; readonly decision: Decision; readonly isReversible?: true }
+
+const open = (topic: LinkTopic): Act => ({ topic, decision: "open" })
+const asks = (topic: LinkTopic): Act => ({ topic, decision: "asks" })
+const reversible = (topic: LinkTopic): Act => ({ ...asks(topic), isReversible: true })
 
 /** A field may be sent twice, and handlers differ in which they read. */
 const isOnly = (fields: URLSearchParams, name: string, value: string): boolean =>
   fields.has(name) && fields.getAll(name).every((sent) => sent === value)
 
-const FORMS: Readonly<Record<FormName, Decision>> = {
-  acknowledge: "open",
-  answer: async (fields, actor) =>
-    actor.kind === "delegate" &&
-    isOnly(fields, "answer", "ATTEND") &&
-    !(await replacesAbsence(actor.participationId, fields.getAll("recipientId"))),
-  "accept-task": "open",
-  "accept-tasks": "open",
-  "save-note": "open",
+const FORMS: Readonly<Record<FormName, Act>> = {
+  acknowledge: open("home"),
+  answer: {
+    ...reversible("reply"),
+    decision: async (fields, actor) =>
+      actor.kind === "delegate" &&
+      isOnly(fields, "answer", "ATTEND") &&
+      !(await replacesAbsence(actor.participationId, fields.getAll("recipientId"))),
+  },
+  "accept-task": open("tasks"),
+  "accept-tasks": open("tasks"),
+  "save-note": open("papers"),
   // An emergency does not wait for a question.
-  "report-incident": "open",
-  leave: "asks",
-  "withdraw-leave": "asks",
-  "check-in": "asks",
-  "finish-task": "asks",
-  "reopen-task": "asks",
-  "report-problem": "asks",
-  "confirm-shifts": "open",
-  "take-shift": "asks",
-  "give-back-shift": "asks",
-  "ask-swap": "asks",
-  "answer-swap": "asks",
-  "shift-note": "asks",
-  "take-over": "asks",
-  "unit-reply": "asks",
-  "unit-replies": "asks",
-  "give-name": "asks",
-  "unit-places": "asks",
-  "notice-reply": "asks",
-  endorse: "asks",
-  "name-approver": "asks",
-  "write-bulletin": "asks",
-  "answer-bulletin": "asks",
-  channels: "asks",
-  "own-data": "asks",
+  "report-incident": open("duty"),
+  leave: reversible("reply"),
+  "withdraw-leave": reversible("reply"),
+  "check-in": asks("checkIn"),
+  "finish-task": reversible("tasks"),
+  "reopen-task": reversible("tasks"),
+  "report-problem": reversible("tasks"),
+  "confirm-shifts": open("tasks"),
+  "take-shift": reversible("tasks"),
+  "give-back-shift": reversible("tasks"),
+  "ask-swap": asks("duty"),
+  "answer-swap": asks("duty"),
+  "shift-note": asks("duty"),
+  "take-over": asks("duty"),
+  "unit-reply": asks("unit"),
+  "unit-replies": asks("unit"),
+  "give-name": reversible("unit"),
+  "unit-places": reversible("places"),
+  "notice-reply": asks("unit"),
+  endorse: asks("unit"),
+  "name-approver": asks("unit"),
+  "write-bulletin": asks("bulletins"),
+  "answer-bulletin": asks("bulletins"),
+  channels: asks("channels"),
+  "own-data": asks("ownData"),
 }
 
-/** The forms and routes whose result the office sees and can take back. See `isLinkEnough`. */
-export const REVERSIBLE_ACTS: readonly string[] = [
-  "answer",
-  "leave",
-  "withdraw-leave",
-  "give-name",
-  "unit-places",
-  "finish-task",
-  "reopen-task",
-  "report-problem",
-  "take-shift",
-  "give-back-shift",
-  "/tasks",
-  "/reply",
-  "/desk",
-] satisfies (FormName | keyof typeof ACTS)[]
+export const actOfForm = (form: string): Act | undefined => new Map(Object.entries(FORMS)).get(form)
 
-/** Every route below /p/… and /s/… that takes a post. One that is not "open" is made with `checkedRoute`. */
+/** Every route below /p/… and /s/… that takes a post. One that is not open is made with `checkedRoute`. */
 export const ACTS = {
   "/forms/[form]": FORMS,
   "/tasks": FORMS["finish-task"],
   "/bulletins": FORMS["write-bulletin"],
   "/materials": FORMS["save-note"],
-  "/[eventId]": "asks",
-  "/reply": "asks",
-  "/desk": "asks",
-  "/cars": "asks",
-  "/follow-up": "asks",
-  "/record": "asks",
-  "/replies": "asks",
-  "/handling/[assignmentId]": "asks",
+  "/[eventId]": asks("unit"),
+  "/reply": reversible("reply"),
+  "/desk": reversible("desk"),
+  "/cars": asks("cars"),
+  "/follow-up": asks("followUp"),
+  "/record": asks("record"),
+  "/replies": asks("suggestionReplies"),
+  "/handling/[assignmentId]": asks("handling"),
   // A draft that saves itself while it is typed invites nobody and hands nothing in.
-  "/suggestions/[itemId]": (fields: URLSearchParams) => !fields.has("step") && isOnly(fields, "then", "type"),
-  "/n/[recipientId]/read": "open",
-  "/seen": "open",
+  "/suggestions/[itemId]": {
+    topic: "suggestions",
+    decision: (fields: URLSearchParams) => !fields.has("step") && isOnly(fields, "then", "type"),
+  },
+  "/n/[recipientId]/read": open("home"),
+  "/seen": open("entry"),
   // It shows what a file says, and writes nothing.
-  "/unit": "open",
+  "/unit": open("unit"),
   // The button of a mail program that ends mails (RFC 8058) can answer no question.
-  "/channels": "open",
+  "/channels": open("channels"),
   // These pages queue their ticks without a network.
-  "/bus": "open",
-  "/driver": "open",
-  "/teams/[teamId]": "open",
-  "/materials/[materialId]/copies": "open",
-} as const satisfies Record<string, Decision | typeof FORMS>
+  "/bus": open("bus"),
+  "/driver": open("driving"),
+  "/teams/[teamId]": open("rounds"),
+  "/materials/[materialId]/copies": open("papers"),
+} as const satisfies Record<string, Act | typeof FORMS>

@@ -1,7 +1,9 @@
 import { Upload } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
+import { canProveIdentity, type LinkKind, type LinkTopic } from "@/lib/core/accounts/schema/link-rights"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
-import { actorOfLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { receiptByToken } from "@/lib/core/accounts/store/receipt-links"
+import { actorOfLink, kindOfStandingLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import type { LinkHolder } from "@/lib/kernel/actor"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
@@ -9,36 +11,50 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { refusalWords } from "@/lib/platform/refusal-words"
 import { route } from "@/lib/platform/route"
-import { asksDigits, checkedHolder, checkKey, isKnownPhone, isLinkEnough } from "@/lib/workflows/links/queries/check"
+import {
+  asksDigits,
+  checkedHolder,
+  checkKey,
+  isKnownPhone,
+  isLinkEnough,
+  type Whose,
+} from "@/lib/workflows/links/queries/check"
 import { phoneCookie } from "@/lib/workflows/links/rules"
 import type { CheckedHolder } from "@/lib/workflows/links/schema"
 import { tryDigits } from "@/lib/workflows/links/store/check"
-import { ACTS, type Decision, REVERSIBLE_ACTS } from "./acts"
+import { reportingReplyChanges } from "@/lib/workflows/links/store/reply-changes"
+import { ACTS, type Act, actOfForm } from "./acts"
 import { isByScript } from "./answer-form"
 import { DIGITS_FIELD, DigitsBox, digitsQuestion } from "./digits-box"
+import { gonePage } from "./document"
 import { linkPage } from "./frame"
 import { lastingCookie } from "./lasting-cookie"
 
 type Params = { link?: string; token?: string; form?: string }
-type Visitor = { readonly actor: LinkHolder; readonly holder: CheckedHolder; readonly home: string }
+/** `whose`: the person or unit whose digits prove the identity. Null for a kind of link that has none. */
+type Visitor = { readonly actor: LinkHolder; readonly whose: Whose | null; readonly home: string }
 type Fields = FormData | URLSearchParams
 
-function decisionOf(path: keyof typeof ACTS, { form = "" }: Params): Decision {
-  const decided = ACTS[path]
-  return typeof decided === "object" ? (new Map(Object.entries(decided)).get(form) ?? "asks") : decided
-}
+const actAt = (path: keyof typeof ACTS, { form = "" }: Params): Act | undefined =>
+  path === "/forms/[form]" ? actOfForm(form) : ACTS[path]
 
-/** Null for a link that does not work. */
-async function visitorOf({ link, token = "" }: Params): Promise<Visitor | null> {
-  if (link !== undefined) {
-    const actor = await delegateByToken(link, { forTasks: true })
-    const holder = actor && (await checkedHolder({ participationId: actor.participationId }))
-    return actor && holder && { actor, holder, home: `/p/${link}` }
+/** Null unless the link works, and its kind may write `topic`. */
+async function visitorOf({ link, token = "" }: Params, topic: LinkTopic): Promise<Visitor | null> {
+  const visitor = (kind: LinkKind, actor: LinkHolder, whose: Whose): Visitor => ({
+    actor,
+    whose: canProveIdentity(kind) ? whose : null,
+    home: link === undefined ? `/s/${token}` : `/p/${link}`,
+  })
+  if (link === undefined) {
+    const opened = await standingLinkByToken(token, topic, "write")
+    if (!opened) return null
+    const { personId, name: unit } = opened
+    return visitor(kindOfStandingLink(opened), actorOfLink(opened), personId ? { personId } : { unit })
   }
-  const opened = await standingLinkByToken(token)
-  const holder =
-    opened && (await checkedHolder(opened.personId ? { personId: opened.personId } : { unit: opened.name }))
-  return opened && holder && { actor: actorOfLink(opened), holder, home: `/s/${token}` }
+  const delegate = await delegateByToken(link, topic, "write")
+  if (delegate) return visitor(delegate.linkKind, delegate, { participationId: delegate.participationId })
+  const receipt = await receiptByToken(link, topic, "write")
+  return receipt && visitor(receipt.linkKind, receipt.actor, { unit: receipt.unit })
 }
 
 async function fieldsOf(request: Request): Promise<Fields> {
@@ -50,7 +66,8 @@ async function fieldsOf(request: Request): Promise<Fields> {
 /** The page's script puts the question into the form. Without it, a page asks, and carries all that was typed. */
 async function ask(
   request: Request,
-  { actor, holder, home }: Visitor,
+  { actor, home }: Visitor,
+  holder: CheckedHolder,
   fields: Fields,
   refusal?: Refusal,
 ): Promise<Response> {
@@ -86,8 +103,9 @@ function withFields({ url, method, headers: sent }: Request, body: Fields): Requ
 }
 
 /**
- * Makes a route that takes posts below a link, as `route` does. Before one that acts in the holder's name, an unknown phone is asked
- * for four digits. `arrived`: when the post came, however long the check has waited for the database.
+ * Makes a route that takes posts below a link, as `route` does. It refuses a link whose kind may not write the act's topic. Before a
+ * post that acts in the holder's name, an unknown phone is asked for four digits. A reply that changes without them is reported to
+ * its owner. `arrived`: when the post came, however long the check has waited for the database.
  */
 export const checkedRoute = <C extends { params: Promise<Params> }>(
   path: keyof typeof ACTS,
@@ -97,29 +115,32 @@ export const checkedRoute = <C extends { params: Promise<Params> }>(
   route(limits, async (request: Request, context: C): Promise<Response> => {
     const arrived = clock.now()
     const params = await context.params
-    const decision = decisionOf(path, params)
-    const visitor = decision !== "open" && (await asksDigits()) ? await visitorOf(params) : null
-    if (!visitor) return handler(request, context, arrived)
-    const { actor } = visitor
-    if (
-      actor.kind === "delegate" &&
-      REVERSIBLE_ACTS.includes(params.form ?? path) &&
-      (await isLinkEnough(actor.participationId))
-    )
-      return handler(request, context, arrived)
+    const act = actAt(path, params)
+    const visitor = act && (await visitorOf(params, act.topic))
+    if (!act || !visitor) return gonePage()
+    const { actor, whose } = visitor
+    const { decision } = act
+    const take = (sent: Request): Promise<Response> => handler(sent, context, arrived)
+    const takeUnproven = (sent: Request): Promise<Response> =>
+      act.topic === "reply" && actor.kind === "delegate" ? reportingReplyChanges(actor, () => take(sent)) : take(sent)
+    if (decision === "open" || !whose || !(await asksDigits())) return takeUnproven(request)
+    const holder = await checkedHolder(whose)
+    if (!holder) return gonePage()
     const fields = await fieldsOf(request)
     const digits = fields.get(DIGITS_FIELD)
     fields.delete(DIGITS_FIELD)
     // The handler gets exactly the fields that were judged here.
-    const take = (): Promise<Response> => handler(withFields(request, fields), context, arrived)
-    const isOpen =
-      typeof decision === "function" && fields instanceof URLSearchParams && (await decision(fields, visitor.actor))
-    if (isOpen || isKnownPhone(visitor.holder, request.headers.get("cookie"))) return take()
-    if (typeof digits !== "string") return ask(request, visitor, fields)
-    const tried = await tryDigits(visitor.actor, visitor.holder, digits, arrived)
-    if (!tried.ok) return ask(request, visitor, fields, tried.refusal)
-    const response = await take()
-    const { name, value } = phoneCookie(visitor.holder, checkKey())
+    const judged = withFields(request, fields)
+    if (isKnownPhone(holder, request.headers.get("cookie"))) return take(judged)
+    const needsNoProof =
+      (act.isReversible && actor.kind === "delegate" && (await isLinkEnough(actor.participationId))) ||
+      (typeof decision === "function" && fields instanceof URLSearchParams && (await decision(fields, actor)))
+    if (needsNoProof) return takeUnproven(judged)
+    if (typeof digits !== "string") return ask(request, visitor, holder, fields)
+    const tried = await tryDigits(actor, holder, digits, arrived)
+    if (!tried.ok) return ask(request, visitor, holder, fields, tried.refusal)
+    const response = await take(judged)
+    const { name, value } = phoneCookie(holder, checkKey())
     response.headers.append("Set-Cookie", lastingCookie(name, value, "/"))
     return response
   })

@@ -11,7 +11,7 @@ import type { Masthead } from "@/lib/session/itineraries/schema/masthead"
 
 /** The masthead of the pages below a link: that of a personal link's event, else the organisation's. */
 export async function loadMastheadBelow(home: string): Promise<Masthead> {
-  const delegate = home.startsWith("/p/") ? await delegateByToken(home.slice("/p/".length), { forTasks: true }) : null
+  const delegate = home.startsWith("/p/") ? await delegateByToken(home.slice("/p/".length), "entry") : null
   return loadMasthead(delegate?.eventId ?? OFFICE_ID)
 }
 

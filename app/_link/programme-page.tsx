@@ -44,9 +44,9 @@ const TrackFilter = ({ tracks, track, all }: { tracks: readonly string[]; track:
 
 /** The public programme of an event. Unknown and ended links, and links of other kinds, get the same answer. */
 export async function programmePage(token: string, search: URLSearchParams): Promise<Response> {
-  const [link, words] = await Promise.all([feedByToken(token), ownWords()])
+  const [link, words] = await Promise.all([feedByToken(token, "programme"), ownWords()])
   const { t } = words
-  const programme = link?.kind === "PROGRAMME" ? await programmeFeed(link.subjectId) : null
+  const programme = link ? await programmeFeed(link.subjectId) : null
   if (!link || !programme) {
     const heading = t("programme.gone")
     return htmlPage({ title: heading, status: 404 }, <NoPage title={heading}>{t("programme.goneBody")}</NoPage>)

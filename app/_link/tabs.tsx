@@ -25,7 +25,7 @@ async function suggestionsOf({ home, standing, places: [place] }: Holder): Promi
     const unit = await unitOfLink(standing)
     return unit && (await countOwnHandlings(unit)).all > 0 ? `${home}/handling` : undefined
   }
-  const delegate = !standing && place && (await delegateByToken(place.link))
+  const delegate = !standing && place && (await delegateByToken(place.link, "suggestions"))
   const author = standing ? await authorOfStandingLink(standing) : delegate && (await authorOfDelegate(delegate))
   return author ? `${home}/suggestions` : undefined
 }

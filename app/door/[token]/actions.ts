@@ -12,8 +12,8 @@ import { doorInput } from "./inputs"
  * its room.
  */
 const door = openAction("door", doorInput, async ({ token, want, bookingId }) => {
-  const feed = await feedByToken(token)
-  const roomId = feed?.kind === "DOOR" ? feed.subjectId : ""
+  const feed = await feedByToken(token, "door", "write")
+  const roomId = feed?.subjectId ?? ""
   return want === "arrive"
     ? arriveAtDoor({ roomId, bookingId }, clock.now())
     : extendAtDoor({ roomId, bookingId }, clock.now())

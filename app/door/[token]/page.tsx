@@ -27,8 +27,8 @@ export default async function DoorPage({
   searchParams: Promise<{ said?: string; refused?: string }>
 }) {
   const [{ token }, { said, refused }] = await Promise.all([params, searchParams])
-  const feed = await feedByToken(token)
-  const view = feed?.kind === "DOOR" ? await doorView(feed.subjectId, clock.now()) : null
+  const feed = await feedByToken(token, "door")
+  const view = feed ? await doorView(feed.subjectId, clock.now()) : null
   if (!view) notFound()
   const [locale, t, words] = await Promise.all([getLocale(), getTranslations("bookings"), getTranslations("refusals")])
   const message =

@@ -15,7 +15,7 @@ export async function readCardsInput<S extends z.ZodType>(
   request: Request,
   schema: S,
 ): Promise<{ roomId: string; ask: z.output<S> } | Response> {
-  const roomId = (await screenByToken(token))?.roomId
+  const roomId = (await screenByToken(token, "nameCards"))?.roomId
   if (!roomId) return new Response(null, { status: 404 })
   const input = readInput(schema, Object.fromEntries(new URL(request.url).searchParams))
   if (input.ok) return { roomId, ask: input.value }

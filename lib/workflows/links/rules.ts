@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto"
-import { type CheckedHolder, FREE_TRIES } from "./schema"
+import { type CheckedHolder, FREE_TRIES, type ReplyFact } from "./schema"
 
 const FIRST_PAUSE_MINUTES = 15
 const LONGEST_PAUSE_MINUTES = 24 * 60
@@ -20,3 +20,18 @@ export const phoneCookie = ({ id, generation, phone }: CheckedHolder, key: Buffe
   name: `huiwu-phone-${signed(key, "name", id).toString("hex").slice(0, 10)}`,
   value: signed(key, "phone", id, generation, phone).toString("base64url"),
 })
+
+/** `fact`: whichever of the two there is. */
+export type ReplyChange = { readonly fact: ReplyFact; readonly before?: ReplyFact; readonly after?: ReplyFact }
+
+export function findReplyChanges(before: readonly ReplyFact[], after: readonly ReplyFact[]): ReplyChange[] {
+  const byKey = (facts: readonly ReplyFact[]) => new Map(facts.map((fact) => [fact.key, fact]))
+  const [was, is] = [byKey(before), byKey(after)]
+  return [...byKey([...before, ...after])]
+    .map(([key, fact]) => ({ fact, before: was.get(key), after: is.get(key) }))
+    .filter(({ before, after }) => before?.state !== after?.state || before?.text !== after?.text)
+}
+
+/** A first yes, with its choices, takes nothing from its owner. */
+export const isWorthReporting = (changes: readonly ReplyChange[]): boolean =>
+  changes.some(({ before, after }) => before !== undefined || after?.state === "LEAVE" || after?.state === "SUBSTITUTE")

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { oneAccountInput } from "@/lib/core/accounts/schema"
 import { LINK_KINDS, type LiveLink } from "@/lib/core/accounts/schema/live-links"
 import { directoryView, PAGE_SIZE } from "@/lib/core/directory/schema/inputs"
 import { idInput } from "@/lib/core/events/schema"
@@ -13,6 +14,7 @@ export type LinksView = z.output<typeof linksView>
 
 export const endLinksInput = z.object({ linkIds: z.array(idInput).min(1).max(PAGE_SIZE), renew: z.boolean() })
 
+export const disableInput = oneAccountInput.extend({ disabled: z.boolean(), replacesLinks: z.boolean().default(true) })
 export const replaceAllInput = z.object({ personId: idInput })
 export const unlockInput = z.object({ holderId: idInput })
 
@@ -48,4 +50,17 @@ export type LinkCheckState = {
   readonly name: string
   readonly code: string | null
   readonly isLocked: boolean
+}
+
+/** One part of a reply. `who`: a guest or partner, "" for the holder. `title`: of the meeting, notice or question. */
+export type ReplyFact = {
+  readonly key: string
+  readonly who: string
+  readonly about: "coming" | "question" | "diet" | "access"
+  readonly title: string
+  readonly from: Date | null
+  readonly to: Date | null
+  readonly state: "ATTEND" | "LEAVE" | "SUBSTITUTE" | "WAITING" | "TEXT"
+  /** The answer, or the substitute's name. */
+  readonly text: string
 }

@@ -1,3 +1,4 @@
+import { linkMay } from "@/lib/core/accounts/schema/link-rights"
 import { delegateByToken, noteLinksOpened } from "@/lib/core/accounts/store/delegates"
 import { actorOfLink, type OpenedLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { type LinkedPlace, personalLinksOf } from "@/lib/core/directory/store/standing-addresses"
@@ -21,24 +22,25 @@ export type Holder = {
   readonly isPlaceholder?: boolean
 }
 
-/** Null for an address that opens nothing. `eventId`: a standing link's place in this event alone. */
+/** Null for an address that opens nothing. A visit may store that it was read, and its language. `eventId`: a standing link's place in this event alone. */
 export async function holderAt(home: string, now: Date, eventId?: string): Promise<Holder | null> {
   const token = home.slice("/p/".length)
   if (home.startsWith("/p/")) {
-    const delegate = await delegateByToken(token, { forTasks: true })
+    const delegate = await delegateByToken(token, "entry", "write")
     if (!delegate) return null
     const { name, participationId } = delegate
     const own = [{ link: token, eventId: delegate.eventId, participationId }]
+    const hasHome = linkMay(delegate.linkKind, "home")
     return {
       home,
       name,
       standing: null,
       isPlaceholder: delegate.isPlaceholder,
-      places: delegate.tasksOnly ? [] : own,
-      taskPlaces: delegate.tasksOnly ? own : [],
+      places: hasHome ? own : [],
+      taskPlaces: hasHome ? [] : own,
     }
   }
-  const standing = await standingLinkByToken(token)
+  const standing = await standingLinkByToken(token, "entry", "write")
   if (!standing) return null
   const { personId, name } = standing
   const eventIds = personId === null ? [] : eventId ? [eventId] : await currentEventIds(personId, now)

@@ -17,6 +17,7 @@ import {
   setDisabledAction,
   unlockAccountAction,
 } from "./actions"
+import { DisableDialog } from "./disable-dialog"
 import { EditAccount } from "./edit-account"
 import { ShownPassword } from "./shown-password"
 
@@ -43,10 +44,7 @@ export function AccountMenu({ account, lockedUntil, people, isMe, canMail }: Pro
       setPassword(value.password)
     },
   })
-  const disable = useAction(setDisabledAction, {
-    done: t(account.disabled ? "did.enable" : "did.disable"),
-    onDone: close,
-  })
+  const enable = useAction(setDisabledAction, { done: t("did.enable") })
   const unlock = useAction(unlockAccountAction, { done: t("did.unlock") })
   const end = useAction(endSessionsAction, { done: t("did.endSessions") })
   const resetFactor = useAction(resetSecondFactorAction, { done: t("did.resetSecondFactor"), onDone: close })
@@ -69,7 +67,7 @@ export function AccountMenu({ account, lockedUntil, people, isMe, canMail }: Pro
     ...(lockedUntil ? [{ label: t("do.unlock"), onSelect: () => unlock.run({ userId }) }] : []),
     { label: t("do.endSessions"), onSelect: () => end.run({ userId }) },
     account.disabled
-      ? { label: t("do.enable"), onSelect: () => disable.run({ userId, disabled: false }) }
+      ? { label: t("do.enable"), onSelect: () => enable.run({ userId, disabled: false }) }
       : { label: t("do.disable"), danger: true, disabled: isMe, onSelect: () => setAsking("disable") },
   ]
 
@@ -97,17 +95,7 @@ export function AccountMenu({ account, lockedUntil, people, isMe, canMail }: Pro
       >
         <p className="m-0">{t("resetFactor.lead")}</p>
       </ConfirmDialog>
-      <ConfirmDialog
-        open={asking === "disable"}
-        onClose={close}
-        onConfirm={() => disable.run({ userId, disabled: true })}
-        title={t("disable.title", { name })}
-        confirm={t("do.disable")}
-        busy={disable.busy}
-        danger
-      >
-        <p className="m-0">{t("disable.lead")}</p>
-      </ConfirmDialog>
+      {asking === "disable" ? <DisableDialog userId={userId} name={name} onClose={close} /> : null}
       <ShownPassword loginName={account.loginName} password={password} onClose={() => setPassword(null)} />
     </>
   )

@@ -1,7 +1,6 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { z } from "zod"
 import { proposeEmail } from "@/lib/core/accounts/queries/accounts"
 import {
   addAccountInput,
@@ -11,13 +10,14 @@ import {
   proposeEmailInput,
   updateAccountInput,
 } from "@/lib/core/accounts/schema"
-import { endSessions, setDisabled, unlockAccount } from "@/lib/core/accounts/store/access"
+import { endSessions, unlockAccount } from "@/lib/core/accounts/store/access"
 import { resetPassword } from "@/lib/core/accounts/store/accounts"
 import { resetSecondFactor } from "@/lib/core/accounts/store/second-factor"
 import { saveAccount } from "@/lib/core/directory/store/tie-account"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { addAccount, addColleagues, inviteByMail } from "@/lib/workflows/account-mail/store/invite"
-import { replaceKnownLinks } from "@/lib/workflows/links/store/end"
+import { disableInput } from "@/lib/workflows/links/schema"
+import { replaceKnownLinks, setDisabledWithLinks } from "@/lib/workflows/links/store/end"
 
 export const createAccountAction = formAction("account.create", addAccountInput, addAccount, refresh)
 export const proposeEmailAction = formAction("account.create", proposeEmailInput, proposeEmail)
@@ -32,12 +32,7 @@ export const resetPasswordAction = formAction(
   refresh,
 )
 
-export const setDisabledAction = formAction(
-  "account.disable",
-  oneAccountInput.extend({ disabled: z.boolean() }),
-  (actor, input) => setDisabled(actor, input.userId, input.disabled),
-  refresh,
-)
+export const setDisabledAction = timedAction("account.disable", disableInput, setDisabledWithLinks, refresh)
 
 export const unlockAccountAction = formAction(
   "account.unlock",

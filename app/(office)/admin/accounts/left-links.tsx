@@ -1,7 +1,6 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { EndedLinksReport } from "@/components/workflows/links/ended-links"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
@@ -36,11 +35,5 @@ async function Offer({ userId, name, links }: LeftLinks) {
 /** For each disabled account, the links that it can still open, until they have been replaced. */
 export async function LinksLeftBehind({ actor }: { actor: Actor }) {
   const left = await linksLeftBehind(actor, clock.now())
-  return (
-    <EndedLinksReport>
-      {left.map((account) => (
-        <Offer key={account.userId} {...account} />
-      ))}
-    </EndedLinksReport>
-  )
+  return left.map((account) => <Offer key={account.userId} {...account} />)
 }

@@ -6,6 +6,7 @@ import { Badge } from "@/components/ui/badge"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
+import { EndedLinksReport } from "@/components/workflows/links/ended-links"
 import { accountsFor, linkablePeople } from "@/lib/core/accounts/queries/accounts"
 import { mayOpenDirectory } from "@/lib/core/directory/policy"
 import { usualEventType } from "@/lib/core/events/rules/assembly"
@@ -96,11 +97,13 @@ export default async function AccountsPage() {
           </>
         }
       />
-      <LinksLeftBehind actor={actor} />
-      <WorkLeftBehind actor={actor} />
-      <Panel>
-        <List label={t("page.title")} columns={columns} rows={rows} />
-      </Panel>
+      <EndedLinksReport>
+        <LinksLeftBehind actor={actor} />
+        <WorkLeftBehind actor={actor} />
+        <Panel>
+          <List label={t("page.title")} columns={columns} rows={rows} />
+        </Panel>
+      </EndedLinksReport>
     </>
   )
 }

@@ -1,4 +1,5 @@
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
+import { linkMay } from "@/lib/core/accounts/schema/link-rights"
 import { takeReport } from "@/lib/core/notices/store/settle"
 import { SENDING_CHANNELS } from "@/lib/kernel/channels"
 import { reportToken } from "@/lib/platform/channels/open"
@@ -13,7 +14,7 @@ export const POST = route(
   async (request: Request, { params }: { params: Promise<{ token: string }> }) => {
     const given = linkTokenHash((await params).token)
     const channel = SENDING_CHANNELS.find((kind) => linkTokenHash(reportToken(kind)) === given)
-    if (!channel) return new Response(null, { status: 404 })
+    if (!channel || !linkMay("deliveryReports", "deliveryReports", "write")) return new Response(null, { status: 404 })
     const reports = readInput(postedReports, await request.json().catch(() => null))
     if (!reports.ok) return jsonAnswer(reports.refusal, 400)
     for (const report of reports.value) await takeReport(channel, report, clock.now())

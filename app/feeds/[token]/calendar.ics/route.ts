@@ -11,7 +11,6 @@ import { roomFeed } from "@/lib/session/itineraries/queries/feeds/room"
 import type { Feed } from "@/lib/session/itineraries/templates/feeds"
 import { feedAnswer } from "../../feed-answer"
 
-/** The link of a door opens its page, not a calendar. */
 function read({ kind, subjectId }: FeedSubject): Promise<Feed | null> {
   if (kind === "EVENT") return eventFeed(subjectId)
   if (kind === "PROGRAMME") return programmeFeed(subjectId)
@@ -24,7 +23,7 @@ function read({ kind, subjectId }: FeedSubject): Promise<Feed | null> {
  */
 export const GET = route({}, async (request: Request, { params }: { params: Promise<{ token: string }> }) => {
   const { token } = await params
-  const link = await feedByToken(token)
+  const link = await feedByToken(token, "calendar")
   if (link) return feedAnswer(request, await read(link))
   const userId = await accountByFeedToken(token)
   return feedAnswer(request, userId ? await accountFeed(userId) : null)

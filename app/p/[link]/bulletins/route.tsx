@@ -16,7 +16,7 @@ import { takeForm } from "../forms/take-form"
 import { HeadPart, RecorderPart } from "./parts"
 
 async function bulletinsPage(link: string, search: URLSearchParams): Promise<Response> {
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "bulletins")
   const own = delegate && (await ownBulletins(delegate))
   if (!own) return gonePage()
   const { pageData, recorded, headed } = own

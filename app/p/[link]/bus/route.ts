@@ -12,7 +12,7 @@ type Context = { params: Promise<{ link: string }> }
 
 /** The phone of a bus leader, at a session or on an inspection. */
 export const GET = route({}, async (request: Request, { params }: Context) => {
-  const leader = await delegateByToken((await params).link)
+  const leader = await delegateByToken((await params).link, "bus")
   if (!leader || !(await leadsBus(leader))) return gonePage()
   return offlinePage(request, {
     page: "bus",
@@ -22,7 +22,7 @@ export const GET = route({}, async (request: Request, { params }: Context) => {
 })
 
 export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, { params }: Context) => {
-  const leader = await delegateByToken((await params).link)
+  const leader = await delegateByToken((await params).link, "bus", "write")
   if (!leader) return offlineGone()
   const [mark, view] = (await isOnVisit(leader)) ? [markRollCall, rollCallView] : [markBoarding, leaderView]
   return offlineSync(request, {

@@ -14,7 +14,7 @@ import { loadShiftEntries } from "@/lib/session/shifts/queries/own"
 /** The delegate's calendar of the published version: to import once or to subscribe to. */
 export const GET = route({}, async (_request: Request, { params }: { params: Promise<{ link: string }> }) => {
   const { link } = await params
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "calendar")
   const part = delegate && (await ownPart(delegate))
   if (!delegate || !part) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "delegate")

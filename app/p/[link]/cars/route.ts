@@ -8,7 +8,7 @@ import { CARS_ROUTE_LIMITS, type CarsReader, carsPage, takeCarsForm } from "./ca
 
 async function readerOf({ params }: LinkContext): Promise<CarsReader | null> {
   const { link } = await params
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "cars")
   return delegate && { rider: { ...delegate, personId: await personOfDelegate(delegate) }, home: `/p/${link}` }
 }
 

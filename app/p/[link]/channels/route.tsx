@@ -15,7 +15,7 @@ import type { LinkContext } from "../context"
 /** By which channels somebody wants to be told, and in which order. */
 export const GET = route({}, async (request: Request, { params }: LinkContext) => {
   const { link } = await params
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "channels")
   if (!delegate) return gonePage()
   const words = await ownWords()
   const t = wordsFor(words.locale, "channels")
@@ -41,7 +41,7 @@ export const GET = route({}, async (request: Request, { params }: LinkContext) =
 
 /** The button of a mail program that ends mails (RFC 8058). */
 export const POST = route({ writes: true, bytes: 1000 }, async (_: Request, { params }: LinkContext) => {
-  const delegate = await delegateByToken((await params).link)
+  const delegate = await delegateByToken((await params).link, "channels", "write")
   if (!delegate) return gonePage()
   const { route: own } = await ownChannels(delegate)
   const done = own.includes("mail")

@@ -29,7 +29,7 @@ const Entry = ({ what, standing }: { what: string; standing: string }) => (
 )
 
 async function checkInPage(link: string, search: URLSearchParams): Promise<Response> {
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "checkIn")
   const part = delegate && (await ownPart(delegate))
   if (!delegate || !part) return gonePage()
   const words = await ownWords()

@@ -18,7 +18,7 @@ export async function generateMetadata(): Promise<Metadata> {
 /** What the office keeps of the delegate for this event, and who took files with it. */
 export default async function OwnDataPage({ params }: Props) {
   const { link } = await params
-  const delegate = await requireDelegate(link)
+  const delegate = await requireDelegate(link, "ownData")
   const { t, locale } = await ownWords()
   const privacy = wordsFor(locale, "privacy")
   const actions = auditWords(locale)

@@ -28,7 +28,7 @@ const Part = ({ id, title, children }: { id: string; title: string; children: Re
 )
 
 async function dayPage(link: string, search: URLSearchParams): Promise<Response> {
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "duty")
   const pageData = delegate && (await dutyFor(delegate, delegate.eventId, clock.now()))
   if (!delegate || !pageData) return gonePage()
   const [words, meetings, { plans: own }] = await Promise.all([

@@ -53,7 +53,7 @@ function Match({ line, action, locale }: { line: DeskLine; action: string; local
 
 /** The page names only those whom a search finds, never the whole list. */
 async function deskPage(link: string, request: Request, refused?: string, walkIn?: RefusedForm): Promise<Response> {
-  const helper = await delegateByToken(link, { forTasks: true })
+  const helper = await delegateByToken(link, "desk")
   if (!helper) return gonePage()
   const locale = await currentLocale()
   const t = wordsFor(locale, "attendance")
@@ -103,7 +103,7 @@ export const POST = checkedRoute(
   { writes: true, bytes: 8000 },
   async (request: Request, { params }: LinkContext, arrived) => {
     const { link } = await params
-    const helper = await delegateByToken(link, { forTasks: true })
+    const helper = await delegateByToken(link, "desk", "write")
     if (!helper) return gonePage()
     const typed = typedIn(new URLSearchParams(await request.text()))
     if ("name" in typed) {

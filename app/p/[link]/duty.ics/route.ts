@@ -9,7 +9,7 @@ import { route } from "@/lib/platform/route"
 import { eventOfHelper } from "@/lib/session/tasks/queries/staff"
 /** Somebody's shifts as a calendar. One that is swapped away leaves it. */
 export const GET = route({}, async (_: Request, { params }: { params: Promise<{ link: string }> }) => {
-  const delegate = await delegateByToken((await params).link)
+  const delegate = await delegateByToken((await params).link, "duty")
   if (!delegate) return new Response(null, { status: 404 })
   const event = await eventOfHelper(delegate)
   const t = wordsFor(delegate.language, "duty")

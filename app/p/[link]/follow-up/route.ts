@@ -9,7 +9,7 @@ import type { ItemsReader } from "./list-page"
 
 async function readerOf({ params }: LinkContext): Promise<ItemsReader | null> {
   const { link } = await params
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "followUp")
   const holder = delegate && (await holderOfDelegate(delegate))
   return holder && { holder, home: `/p/${link}` }
 }

@@ -1,3 +1,4 @@
+import { actOfForm } from "@/app/_link/acts"
 import { answerForm, isByScript, typedIn } from "@/app/_link/answer-form"
 import { gonePage } from "@/app/_link/document"
 import { leavePage } from "@/app/_link/home/leave-page"
@@ -23,7 +24,8 @@ export async function takeForm(
 ): Promise<Response> {
   if (form === "unit-places") return takePersonalPlaces(link, request, fields)
   const take = FORMS.get(form)
-  const delegate = take && (await delegateByToken(link, { forTasks: PAGE_OF_FORM[form] === "/tasks" }))
+  const act = actOfForm(form)
+  const delegate = act && (await delegateByToken(link, act.topic, "write"))
   if (!take || !delegate) return gonePage()
   // A unit's page shows nothing of the liaison's own. Without the script, 已知悉 is the only sign that the home was read.
   if (PAGE_OF_FORM[form] !== "/unit")

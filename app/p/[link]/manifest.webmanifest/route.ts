@@ -6,7 +6,7 @@ import { ownPart } from "@/lib/session/itineraries/queries/own"
 /** Lets a phone put the delegate's own page on its home screen, with the name of the event. */
 export const GET = route({}, async (_request: Request, { params }: { params: Promise<{ link: string }> }) => {
   const { link } = await params
-  const delegate = await delegateByToken(link, { forTasks: true })
+  const delegate = await delegateByToken(link, "entry")
   const part = delegate && (await ownPart(delegate))
   if (!delegate || !part) return new Response(null, { status: 404 })
   const page = `/p/${link}`

@@ -17,7 +17,7 @@ import { AttachmentList } from "./attachment-list"
 import { NoteList, pagePath, searchPart } from "./parts"
 
 async function papersPage(link: string, search: URLSearchParams): Promise<Response> {
-  const reader = await delegateByToken(link)
+  const reader = await delegateByToken(link, "papers")
   if (!reader) return gonePage()
   const words = await ownWords()
   const t = wordsFor(words.locale, "materials")

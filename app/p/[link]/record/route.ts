@@ -9,7 +9,7 @@ import { RECORD_ROUTE_LIMITS, takeRecordForm } from "./take-form"
 
 async function readerOf({ params }: LinkContext): Promise<RecordReader | null> {
   const { link } = await params
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "record")
   return delegate && { deputy: { ...delegate, personId: await personOfDelegate(delegate) }, home: `/p/${link}` }
 }
 

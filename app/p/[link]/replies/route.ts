@@ -9,7 +9,7 @@ import { type RepliesReader, repliesAnswer, takeRatingForm } from "./replies-pag
 
 async function readerOf({ params }: LinkContext): Promise<RepliesReader | null> {
   const { link } = await params
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "suggestionReplies")
   const signer = delegate && (await authorOfDelegate(delegate))
   return signer && { signer, home: `/p/${link}` }
 }

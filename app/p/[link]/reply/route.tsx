@@ -6,9 +6,9 @@ import type { FormResult } from "@/app/_link/parts"
 import { readReply } from "@/app/_link/reply-fields"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
-import { refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { readInput } from "@/lib/platform/input"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -17,7 +17,7 @@ import type { LinkContext } from "../context"
 import { OwnReplyForm } from "./form"
 
 async function replyPage(link: string, result: FormResult | "saved" | "begun"): Promise<Response> {
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "reply")
   const page = delegate && (await replyPageFor(delegate, clock.now()))
   if (!page) return gonePage()
   const locale = await currentLocale()
@@ -50,12 +50,10 @@ export const POST = checkedRoute(
   { writes: true, bytes: 200_000 },
   async (request: Request, { params }: LinkContext, arrived) => {
     const { link } = await params
-    const delegate = await delegateByToken(link)
+    const delegate = await delegateByToken(link, "reply", "write")
     if (!delegate) return gonePage()
-    const reply = ownReplyInput.safeParse(readReply(new URLSearchParams(await request.text())))
-    const outcome = reply.success
-      ? await editPlan(answerReplyForm)(delegate, reply.data, arrived)
-      : refuse({ code: "bad_input" })
+    const reply = readInput(ownReplyInput, readReply(new URLSearchParams(await request.text())))
+    const outcome = reply.ok ? await editPlan(answerReplyForm)(delegate, reply.value, arrived) : reply
     return answerForm(request, outcome, {
       next: () => `/p/${link}/reply?saved`,
       again: ({ words }) => replyPage(link, { refused: words }),

@@ -7,13 +7,13 @@ import type { LinkedAuthor } from "@/lib/deputies/suggestions/schema/inputs"
 export type SuggestionsReader = { readonly author: LinkedAuthor; readonly home: string }
 
 export async function readerOfPersonalLink(link: string): Promise<SuggestionsReader | null> {
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, "suggestions")
   const author = delegate && (await authorOfDelegate(delegate))
   return author && { author, home: `/p/${link}` }
 }
 
 export async function readerOfStandingLink(token: string): Promise<SuggestionsReader | null> {
-  const link = await standingLinkByToken(token)
+  const link = await standingLinkByToken(token, "suggestions")
   const author = link && (await authorOfStandingLink(link))
   return author && { author, home: `/s/${token}` }
 }

@@ -11,7 +11,7 @@ const MINUTES = 15
 
 /** Somebody's shifts, and the deadlines of what they own or help with, as a calendar. Finished tasks leave it; those of a cancelled meeting are cancelled. */
 export const GET = route({}, async (_: Request, { params }: { params: Promise<{ link: string }> }) => {
-  const delegate = await delegateByToken((await params).link, { forTasks: true })
+  const delegate = await delegateByToken((await params).link, "tasks")
   if (!delegate) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "tasks")
   const { eventId, participationId } = delegate

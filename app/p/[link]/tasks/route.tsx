@@ -38,7 +38,7 @@ const byTime = (a: SheetItem, b: SheetItem): number => (a.at ?? Number.MAX_VALUE
 
 /** Whom to ask: the event's contact, or whoever assigned the tasks if there is no number to ring. */
 async function contactLine(participationId: string, tasks: readonly TaskDto[], words: OwnWords): Promise<ReactNode> {
-  const contact = await contactFor(participationId, null, "tasks")
+  const contact = await contactFor(participationId)
   if (contact)
     return (
       <a href={`tel:${contact.phone.replace(/[^\d+]/g, "")}`} className={LINK}>
@@ -54,7 +54,7 @@ async function contactLine(participationId: string, tasks: readonly TaskDto[], w
 }
 
 async function tasksPage(link: string, search: URLSearchParams): Promise<Response> {
-  const delegate = await delegateByToken(link, { forTasks: true })
+  const delegate = await delegateByToken(link, "tasks")
   const part = delegate && (await ownPart(delegate))
   if (!delegate || !part) return gonePage()
   const words = await ownWords()

@@ -1,5 +1,6 @@
 import type { RefusedForm } from "@/app/_link/answer-form"
 import { gonePage } from "@/app/_link/document"
+import type { LinkMode } from "@/lib/core/accounts/schema/link-rights"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { receiptByToken } from "@/lib/core/accounts/store/receipt-links"
 import { type UnitReader, unitPage } from "./answers"
@@ -13,8 +14,8 @@ const addressesOf = (link: string): Pick<UnitReader, "home" | "page" | "forms"> 
 })
 
 /** The page has none of the liaison's own notices and changes, so opening it does not count as having seen those. */
-export async function personalReader(link: string): Promise<UnitReader | null> {
-  const actor = await delegateByToken(link)
+export async function personalReader(link: string, mode: LinkMode = "read"): Promise<UnitReader | null> {
+  const actor = await delegateByToken(link, "unit", mode)
   if (!actor || !(actor.actsForUnit || actor.isPlaceholder)) return null
   return { actor, eventId: actor.eventId, ...addressesOf(link) }
 }
@@ -33,8 +34,10 @@ export async function takePersonalPlaces(
   request: Request,
   fields: () => Promise<unknown>,
 ): Promise<Response> {
-  const delegate = await delegateByToken(link)
-  const holder = delegate ? { actor: delegate, eventId: delegate.eventId } : await receiptByToken(link)
+  const delegate = await delegateByToken(link, "places", "write")
+  const holder = delegate
+    ? { actor: delegate, eventId: delegate.eventId }
+    : await receiptByToken(link, "places", "write")
   if (!holder) return gonePage()
   const again = (refused: RefusedForm): Promise<Response> => personalUnitPage(link, request, refused)
   return takePlaces({ ...holder, ...addressesOf(link) }, request, await fields(), again)

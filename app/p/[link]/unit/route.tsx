@@ -10,6 +10,6 @@ export const GET = route({}, async (request: Request, context: LinkContext) =>
 )
 
 export const POST = route(UNIT_ROUTE_LIMITS, async (request: Request, context: LinkContext) => {
-  const reader = await personalReader((await context.params).link)
+  const reader = await personalReader((await context.params).link, "write")
   return reader ? previewPage(reader, request) : gonePage()
 })

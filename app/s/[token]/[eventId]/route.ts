@@ -20,7 +20,7 @@ function readerOf(link: OpenedLink, { token, eventId }: Params): UnitReader {
 /** Leads from a standing link to its holder's page in one event. A unit for which the event has named nobody answers here. */
 export const GET = route({}, async (request: Request, context: Context) => {
   const params = await context.params
-  const link = await standingLinkByToken(params.token)
+  const link = await standingLinkByToken(params.token, "home")
   if (!link) return gonePage()
   const path = await followStandingLink(link, params.eventId)
   return path
@@ -31,7 +31,7 @@ export const GET = route({}, async (request: Request, context: Context) => {
 /** Takes the form that `?form=` names, or else a filled receipt to preview. */
 export const POST = checkedRoute("/[eventId]", UNIT_ROUTE_LIMITS, async (request: Request, context: Context) => {
   const params = await context.params
-  const link = await standingLinkByToken(params.token)
+  const link = await standingLinkByToken(params.token, "unit", "write")
   if (!link) return gonePage()
   const reader = readerOf(link, params)
   const form = new URL(request.url).searchParams.get("form") ?? ""

@@ -17,7 +17,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 
 async function allowancePage(token: string, asked: string | undefined): Promise<Response> {
-  const link = await standingLinkByToken(token)
+  const link = await standingLinkByToken(token, "allowance")
   const own = link && (await allowanceOfLink(link, clock.now(), asked))
   if (!own) return gonePage()
   const { allowance, today } = own

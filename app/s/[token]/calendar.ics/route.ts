@@ -6,7 +6,7 @@ import { unitFeed } from "@/lib/session/itineraries/queries/feeds/unit"
 
 /** The one calendar of a standing link, over all events to which it leads. */
 export const GET = route({}, async (request: Request, { params }: { params: Promise<{ token: string }> }) => {
-  const link = await standingLinkByToken((await params).token)
+  const link = await standingLinkByToken((await params).token, "calendar")
   const feed =
     link && (await (link.personId ? personFeed(link.personId, link.reach) : unitFeed(link.id, link.name, link.reach)))
   return feedAnswer(request, feed)

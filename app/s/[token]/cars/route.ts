@@ -8,7 +8,7 @@ type Context = { params: Promise<{ token: string }> }
 
 async function readerOf({ params }: Context): Promise<CarsReader | null> {
   const { token } = await params
-  const link = await standingLinkByToken(token)
+  const link = await standingLinkByToken(token, "cars")
   if (!link?.personId) return null
   return { rider: { ...actorOfLink(link), personId: link.personId }, home: `/s/${token}` }
 }

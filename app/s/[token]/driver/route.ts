@@ -12,7 +12,8 @@ import { contactFor } from "@/lib/workflows/links/queries/contact"
 
 type Context = { params: Promise<{ token: string }> }
 
-const driverOf = async ({ params }: Context) => driverOfLink(await standingLinkByToken((await params).token))
+const driverOf = async ({ params }: Context) =>
+  driverOfLink(await standingLinkByToken((await params).token, "driving", "write"))
 const title = (locale: Locale): string => wordsFor(locale, "carAccounts")("phone.title")
 
 /** The driver's page. It works without a network. */
@@ -29,6 +30,6 @@ export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, context
   return offlineSync(request, {
     deed: driverDeed,
     take: (entry) => takeDriverEntry(driver, entry, clock.now()),
-    view: async (now) => ({ ...(await driverView(driver, now)), contact: await contactFor(null, driver.personId) }),
+    view: async (now) => ({ ...(await driverView(driver, now)), contact: await contactFor(null) }),
   })
 })

@@ -10,7 +10,7 @@ type Context = { params: Promise<{ token: string }> }
 
 async function readerOf({ params }: Context): Promise<ItemsReader | null> {
   const { token } = await params
-  const link = await standingLinkByToken(token)
+  const link = await standingLinkByToken(token, "followUp")
   return link && { holder: await holderOfLink(link), home: `/s/${token}` }
 }
 

@@ -7,7 +7,7 @@ export type UnitReader = { readonly unit: UnitActor; readonly home: string }
 
 /** Null unless the token is that of a unit's standing link. */
 export async function unitReader(token: string): Promise<UnitReader | null> {
-  const link = await standingLinkByToken(token)
+  const link = await standingLinkByToken(token, "handling")
   const unit = link && (await unitOfLink(link))
   return unit && { unit, home: `/s/${token}` }
 }

@@ -9,7 +9,7 @@ type Context = { params: Promise<{ token: string }> }
 
 async function readerOf({ params }: Context): Promise<RecordReader | null> {
   const { token } = await params
-  const link = await standingLinkByToken(token)
+  const link = await standingLinkByToken(token, "record")
   if (!link?.personId) return null
   return { deputy: { ...actorOfLink(link), personId: link.personId }, home: `/s/${token}` }
 }

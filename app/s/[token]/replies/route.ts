@@ -10,7 +10,7 @@ type Context = { params: Promise<{ token: string }> }
 
 async function readerOf({ params }: Context): Promise<RepliesReader | null> {
   const { token } = await params
-  const link = await standingLinkByToken(token)
+  const link = await standingLinkByToken(token, "suggestionReplies")
   const signer = link && (await signerOfLink(link))
   return signer && { signer, home: `/s/${token}` }
 }

@@ -1,6 +1,8 @@
+import type { User } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
+import type { Tx } from "@/lib/platform/db"
 import { leavesNoAdministrator } from "../rules/last-administrator"
 import { type AccountRefusal, changeAccount } from "./account-rows"
 import { forgetAttempts } from "./attempts"
@@ -14,12 +16,13 @@ export type DisableRefusal =
 
 /**
  * Disables or enables an account. Disabling ends its sessions and its feeds of its own calendar immediately. Accounts are never
- * deleted, because the audit log refers to them.
+ * deleted, because the audit log refers to them. `alongside` runs in the same transaction.
  */
 export function setDisabled(
   actor: Actor,
   userId: string,
   disabled: boolean,
+  alongside?: (tx: Tx, user: User) => Promise<void>,
 ): Promise<Outcome<{ userId: string }, DisableRefusal>> {
   return changeAccount<DisableRefusal>(actor, userId, async (tx, user) => {
     if (disabled && actor.kind === "user" && actor.id === userId) return refuse({ code: "not_yourself" })
@@ -31,6 +34,7 @@ export function setDisabled(
       await endOwnFeeds(tx, user)
       if (user.personId && !user.disabledAt) await noteOwnLinks(tx, userId, user.personId)
     }
+    await alongside?.(tx, user)
     return accept({
       action: disabled ? "account.disable" : "account.enable",
       data: { disabledAt: disabled ? clock.now() : null, sessions: { deleteMany: {} } },

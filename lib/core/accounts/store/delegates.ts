@@ -5,9 +5,11 @@ import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
 import { OWN_ROLES } from "../queries/own-roles"
 import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
+import { type LinkKind, type LinkMode, type LinkTopic, linkMay } from "../schema/link-rights"
 
 export type LinkedDelegate = DelegateActor & {
   readonly linkId: string
+  readonly linkKind: LinkKind
   readonly seenVersion: number
   readonly language: Locale
   readonly keepsDuty?: boolean
@@ -16,7 +18,7 @@ export type LinkedDelegate = DelegateActor & {
   readonly isPlaceholder?: boolean
 }
 
-type LinkRow = Omit<LinkedDelegate, "kind" | "language"> & {
+type LinkRow = Omit<LinkedDelegate, "kind" | "language" | "linkKind"> & {
   language: string
   tasksOnly: boolean
   nth: number
@@ -38,15 +40,22 @@ const linkRow = readTogether<string, LinkRow>(
 /**
  * The delegate who belongs to a personal link; null for unknown and revoked tokens alike, and while the event is
  * archived. Looked up by hash, so that response times reveal nothing about similar tokens. Writes nothing.
- * The link of somebody who only owns tasks works only `forTasks`.
+ * Null also if this kind of link may not read or write `topic`.
  */
-export async function delegateByToken(token: string, { forTasks = false } = {}): Promise<LinkedDelegate | null> {
+export async function delegateByToken(
+  token: string,
+  topic: LinkTopic = "home",
+  mode: LinkMode = "read",
+): Promise<LinkedDelegate | null> {
   if (!looksLikeLinkToken(token)) return null
   const row = await linkRow(db(), linkTokenHash(token))
-  if (!row || (row.tasksOnly && !forTasks)) return null
+  if (!row) return null
   const { nth: _, language, tasksOnly, isPlaceholder, ...delegate } = row
+  const linkKind = tasksOnly ? "helper" : isPlaceholder ? "placeholder" : "personal"
+  if (!linkMay(linkKind, topic, mode)) return null
   return {
     kind: "delegate",
+    linkKind,
     ...delegate,
     ...(tasksOnly && { tasksOnly }),
     ...(isPlaceholder && { isPlaceholder }),

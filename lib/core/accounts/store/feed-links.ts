@@ -15,6 +15,7 @@ import {
   MOST_FEED_LINKS,
   type RevokeFeed,
 } from "../schema/feeds"
+import { kindOfFeedLink, type LinkMode, type LinkTopic, linkMay } from "../schema/link-rights"
 import { type OpenSubject, openSubject } from "./feed-subjects"
 import { noteKnownLinks, noteLinkUse } from "./known-links"
 
@@ -108,13 +109,17 @@ export async function feedLinksOf(actor: Actor, subject: FeedSubject): Promise<F
 
 /**
  * The subject of a token; null for unknown and revoked tokens alike. Looked up by hash, so that response times reveal
- * nothing about similar tokens.
+ * nothing about similar tokens. Null also if this kind of link may not read or write `topic`.
  */
-export async function feedByToken(token: string): Promise<(FeedSubject & { id: string }) | null> {
+export async function feedByToken(
+  token: string,
+  topic: LinkTopic = "calendar",
+  mode: LinkMode = "read",
+): Promise<(FeedSubject & { id: string }) | null> {
   if (!looksLikeLinkToken(token)) return null
   const row = await db().feedLink.findUnique({ where: { tokenHash: linkTokenHash(token) } })
   const kind = row && feedKindOf(row.kind)
-  if (!row || !kind || row.revokedAt) return null
+  if (!row || !kind || row.revokedAt || !linkMay(kindOfFeedLink(kind), topic, mode)) return null
   await noteLinkUse(row.id)
   return { id: row.id, kind, subjectId: row.subjectId }
 }

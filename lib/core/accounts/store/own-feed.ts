@@ -7,6 +7,7 @@ import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { mayIssueLinks } from "../policy"
 import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
+import { kindOfFeedLink, linkMay } from "../schema/link-rights"
 import type { LiveLink } from "../schema/live-links"
 import { oneAtATime } from "./account-rows"
 import { feedLinkDto, newFeedLink } from "./feed-links"
@@ -59,7 +60,7 @@ export const renewOwnFeed = (actor: UserActor): Promise<Outcome<null>> =>
 
 /** The id of the account whose calendar a token opens; null for unknown and revoked tokens alike. */
 export async function accountByFeedToken(token: string): Promise<string | null> {
-  if (!looksLikeLinkToken(token)) return null
+  if (!looksLikeLinkToken(token) || !linkMay(kindOfFeedLink(ACCOUNT_FEED), "calendar")) return null
   const where = { tokenHash: linkTokenHash(token), kind: ACCOUNT_FEED, revokedAt: null }
   const row = await db().feedLink.findFirst({ where })
   if (row) await noteLinkUse(row.id)

@@ -5,12 +5,14 @@ import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { linkTokenHash } from "../rules/link-token"
 import type { SetPassword } from "../schema"
+import { linkMay } from "../schema/link-rights"
 import { oneAtATime } from "./account-rows"
 import { forgetAttempts } from "./attempts"
 import { type NewPasswordRefusal, prepareNewPassword } from "./new-password"
 import { endPasswordLinks, openAt } from "./password-link-rows"
 
 async function findHolder(tx: Tx, token: string): Promise<User | null> {
+  if (!linkMay("password", "password", "write")) return null
   const where = { tokenHash: linkTokenHash(token), ...openAt(clock.now()) }
   return (await tx.passwordLink.findFirst({ where, select: { user: true } }))?.user ?? null
 }

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { linkToken, linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { type LinkKind, type LinkMode, type LinkTopic, linkMay } from "@/lib/core/accounts/schema/link-rights"
 import { noteLinkUse } from "@/lib/core/accounts/store/known-links"
 import { eventsAllowing } from "@/lib/core/events/queries/access"
 import { servingOffice } from "@/lib/core/events/queries/office"
@@ -70,8 +71,18 @@ export const opensNoun = (
 
 export const actorOfLink = ({ id, name }: OpenedLink): LinkActor => ({ kind: "standingLink", linkId: id, name })
 
-/** Null for unknown and revoked tokens alike. Looked up by hash, so that response times reveal nothing about similar tokens. */
-export async function standingLinkByToken(token: string): Promise<OpenedLink | null> {
+export const kindOfStandingLink = ({ personId }: Pick<OpenedLink, "personId">): LinkKind =>
+  personId ? "standing" : "unit"
+
+/**
+ * Null for unknown and revoked tokens alike, and if this kind of link may not read or write `topic`. Looked up by hash, so that
+ * response times reveal nothing about similar tokens.
+ */
+export async function standingLinkByToken(
+  token: string,
+  topic: LinkTopic = "home",
+  mode: LinkMode = "read",
+): Promise<OpenedLink | null> {
   if (!looksLikeLinkToken(token)) return null
   const named = { select: { name: true } }
   const link = await db().standingLink.findUnique({
@@ -79,7 +90,7 @@ export async function standingLinkByToken(token: string): Promise<OpenedLink | n
     include: { person: named, unit: named },
   })
   const holder = link?.person ?? link?.unit
-  if (!link || !holder || link.revokedAt) return null
+  if (!link || !holder || link.revokedAt || !linkMay(kindOfStandingLink(link), topic, mode)) return null
   const { id, createdAt, createdById, personId } = link
   await noteLinkUse(id)
   return { id, createdAt, createdById, personId, name: holder.name, ...(await limitsOf(link)) }

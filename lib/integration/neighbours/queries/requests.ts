@@ -1,4 +1,5 @@
 import { linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { linkMay } from "@/lib/core/accounts/schema/link-rights"
 import { noteKnownLinks, noteLinkUse } from "@/lib/core/accounts/store/known-links"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { visibleEvents } from "@/lib/core/events/queries/list"
@@ -108,7 +109,7 @@ export async function requestsFor(actor: Actor, of: { meetingId: string } | { si
 
 /** The request behind a link. The link is the permission. */
 export async function requestByToken(token: string, tx: Tx = db()): Promise<TimeRequestFacts | null> {
-  if (!looksLikeLinkToken(token)) return null
+  if (!looksLikeLinkToken(token) || !linkMay("timeRequest", "timeRequest", "write")) return null
   const [request] = await requestsWhere(tx, { tokenHash: linkTokenHash(token) })
   if (request) await noteLinkUse(request.id, tx)
   return request ?? null

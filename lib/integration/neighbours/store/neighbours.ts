@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto"
 import type { z } from "zod"
 import { linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { linkMay } from "@/lib/core/accounts/schema/link-rights"
 import { handOutRecord, writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -83,7 +84,7 @@ export const setShareLink = (actor: Actor, { neighbourId, open }: z.output<typeo
 
 /** The calendar behind a neighbour's link, which is the permission. Null for a wrong or ended one. */
 export async function readShareLink(token: string, now: Date): Promise<string | null> {
-  if (!looksLikeLinkToken(token)) return null
+  if (!looksLikeLinkToken(token) || !linkMay("neighbour", "busyTimes")) return null
   const [neighbour] = await db().neighbour.updateManyAndReturn({
     where: { tokenHash: linkTokenHash(token) },
     data: { readAt: now },

@@ -1,4 +1,5 @@
 import { linkToken, linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { type LinkTopic, linkMay } from "@/lib/core/accounts/schema/link-rights"
 import { noteKnownLinks, noteLinkUse } from "@/lib/core/accounts/store/known-links"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import type { Screen } from "@/lib/generated/prisma/client"
@@ -36,10 +37,11 @@ export async function screensFor(actor: Actor) {
   return { screens, venues }
 }
 
-/** The screen behind a link, which is the permission. */
-export async function screenByToken(token: string): Promise<ScreenHead | null> {
+/** The screen behind a link, if its kind may read `topic`. */
+export async function screenByToken(token: string, topic: LinkTopic = "lobby"): Promise<ScreenHead | null> {
   if (!looksLikeLinkToken(token)) return null
   const screen = await db().screen.findUnique({ where: { tokenHash: linkTokenHash(token) } })
-  if (screen) await noteLinkUse(screen.id)
+  if (!screen || !linkMay(screen.roomId ? "nameCards" : "lobbyScreen", topic)) return null
+  await noteLinkUse(screen.id)
   return screen
 }

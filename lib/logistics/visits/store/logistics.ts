@@ -81,7 +81,7 @@ export const saveVisitRide = (actor: UserActor, input: z.output<typeof visitRide
       riderIds: riders.map(({ personId }) => personId),
       ...groupOf(visit, guests),
       purpose: event.shortTitle,
-      contact: (await handlerToRing(tx, actor, event, visit.handlerName)) ?? visit.handlerName,
+      contact: handlerToRing(event, visit.handlerName) ?? visit.handlerName,
       alone: true,
       payer: { kind: "event", id: event.id },
     } as const

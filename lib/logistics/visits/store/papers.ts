@@ -4,7 +4,6 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { costWriter } from "@/lib/logistics/costs/store/papers"
-import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
@@ -49,7 +48,7 @@ export async function printVisit(
     list: visit.state === "settled" ? "" : t("marks.unsettled"),
   }
   const { name: officeName } = await officeSettingsOf()
-  const liaison = paper === "guests" ? await handlerToRing(db(), actor, event, visit.handlerName) : visit.handlerName
+  const liaison = paper === "guests" ? handlerToRing(event, visit.handlerName) : visit.handlerName
   const shown = { ...visit, handlerName: liaison ?? visit.handlerName }
   const noPhone =
     liaison !== null ? [] : [{ sentence: t("noLiaisonPhone", { name: visit.handlerName }), href: "/directory" }]

@@ -30,10 +30,9 @@ async function pathFor(
   return issued.ok ? (issued.value[0]?.path ?? null) : null
 }
 
-/** A message outside any event has no contact of its own, and names the one for its kind. */
-async function signatureOf({ eventId, participationId, personId, kind, words }: HandLine): Promise<string[]> {
-  const found =
-    eventId === OFFICE_ID && words.signature.length < 2 ? await contactFor(participationId, personId, kind) : null
+/** A message outside any event has no contact of its own, and names that of the office. */
+async function signatureOf({ eventId, participationId, words }: HandLine): Promise<string[]> {
+  const found = eventId === OFFICE_ID && words.signature.length < 2 ? await contactFor(participationId) : null
   if (!found) return words.signature
   const contact = `${found.name} ${found.phone}`.trim()
   return [...new Set([wordsFor(officeLocale(), "notices")("meeting.contact", { contact }), ...words.signature])]

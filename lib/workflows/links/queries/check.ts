@@ -13,7 +13,7 @@ const PERSON = { select: { id: true, name: true, phone: true } } as const
 /** Whether the check is on. */
 export const asksDigits = async (): Promise<boolean> => (await officeSettingsOf()).asksDigits
 
-type Whose = { readonly personId: string } | { readonly participationId: string } | { readonly unit: string }
+export type Whose = { readonly personId: string } | { readonly participationId: string } | { readonly unit: string }
 
 async function personOrUnit(whose: Whose): Promise<Omit<CheckedHolder, "generation"> | null> {
   if ("unit" in whose) {

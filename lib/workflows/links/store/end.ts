@@ -1,11 +1,13 @@
 import type { z } from "zod"
 import type { oneAccountInput } from "@/lib/core/accounts/schema"
 import type { LiveLink } from "@/lib/core/accounts/schema/live-links"
+import { setDisabled } from "@/lib/core/accounts/store/access"
 import { manageAccounts } from "@/lib/core/accounts/store/account-rows"
 import { writeAudits } from "@/lib/core/audit/store"
 import type { LinkEnding } from "@/lib/core/contracts/links"
 import { mayOpenDirectory } from "@/lib/core/directory/policy"
 import { inParts } from "@/lib/core/people/store/in-parts"
+import type { User } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -13,7 +15,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { helpedHolder } from "../queries/helped"
 import { namedFor } from "../queries/left-behind"
 import { idsKnownBy, linksFor, type SourcedLink } from "../queries/live"
-import type { EndedLinks, endLinksInput, NamedLink, replaceAllInput } from "../schema"
+import type { disableInput, EndedLinks, endLinksInput, NamedLink, replaceAllInput } from "../schema"
 import { endAllOf, tellNewAddress } from "./end-all"
 
 /** A second press waits, and then finds the links gone. */
@@ -80,20 +82,34 @@ export const endLinks = (actor: Actor, { linkIds, renew }: z.output<typeof endLi
     return accept({ ...ofPersons, count: ofPersons.count + count, byHand: byHand.map(named) })
   })
 
-/**
- * Replaces every link whose address a disabled account knows. Those of its own person are revoked, because their successors would be
- * sent to whoever has left. Refusals: not_allowed, no_such_account.
- */
+/** Those of the account's own person are revoked, because their successors would be sent to whoever has left. */
+async function replaceLinksKnownBy(tx: Tx, actor: Actor, user: User, now: Date): Promise<EndedLinks> {
+  await takeTurn(tx)
+  const links = await linksFor(tx, { actor: THE_PROGRAM, now, ids: await idsKnownBy(tx, user.id) })
+  const isOwn = ({ personId }: LiveLink): boolean => personId === user.personId
+  await end(tx, links.filter(isOwn), { actor, renew: false, now })
+  const others = links.filter((link) => !isOwn(link))
+  const { unreached, byHand } = await end(tx, others, { actor, renew: true, now })
+  await tx.knownLink.deleteMany({ where: { userId: user.id } })
+  return { count: links.length, unreached, byHand: byHand.map((link) => namedFor(actor, link)), reprint: [] }
+}
+
+/** Replaces every link whose address a disabled account knows. Refusals: not_allowed, no_such_account. */
 export const replaceKnownLinks = (actor: Actor, { userId }: z.output<typeof oneAccountInput>, now: Date) =>
   manageAccounts<Outcome<EndedLinks>>(actor, async (tx) => {
     const user = await tx.user.findFirst({ where: { id: userId, disabledAt: { not: null } } })
-    if (!user) return refuse({ code: "no_such_account" })
-    await takeTurn(tx)
-    const links = await linksFor(tx, { actor: THE_PROGRAM, now, ids: await idsKnownBy(tx, userId) })
-    const isOwn = ({ personId }: LiveLink): boolean => personId === user.personId
-    await end(tx, links.filter(isOwn), { actor, renew: false, now })
-    const others = links.filter((link) => !isOwn(link))
-    const { unreached, byHand } = await end(tx, others, { actor, renew: true, now })
-    await tx.knownLink.deleteMany({ where: { userId } })
-    return accept({ count: links.length, unreached, byHand: byHand.map((link) => namedFor(actor, link)), reprint: [] })
+    return user ? accept(await replaceLinksKnownBy(tx, actor, user, now)) : refuse({ code: "no_such_account" })
   })
+
+/** `setDisabled`, which also replaces the links that the account knows unless they are to be kept. Null if they were not replaced. */
+export async function setDisabledWithLinks(
+  actor: Actor,
+  { userId, disabled, replacesLinks }: z.output<typeof disableInput>,
+  now: Date,
+): Promise<Outcome<EndedLinks | null>> {
+  let ended: EndedLinks | null = null
+  const outcome = await setDisabled(actor, userId, disabled, async (tx, user) => {
+    if (disabled && replacesLinks) ended = await replaceLinksKnownBy(tx, actor, user, now)
+  })
+  return outcome.ok ? accept(ended) : outcome
+}

@@ -1,5 +1,6 @@
 import { subHours } from "date-fns"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
+import { linkMay } from "@/lib/core/accounts/schema/link-rights"
 import type { Newcomer } from "@/lib/core/guest-list/schema"
 import type { Registration } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
@@ -9,14 +10,16 @@ import { REGISTRATION_LIMITS } from "../schema"
 export const expiryBefore = (now: Date): Date => subHours(now, REGISTRATION_LIMITS.hoursToConfirm)
 
 /** The entry whose confirmation mail has this token, unless it has expired. */
-export const findByToken = (tx: Tx, eventId: string, token: string, now: Date): Promise<Registration | null> =>
-  tx.registration.findFirst({
+export async function findByToken(tx: Tx, eventId: string, token: string, now: Date): Promise<Registration | null> {
+  if (!linkMay("confirmation", "confirmation", "write")) return null
+  return await tx.registration.findFirst({
     where: {
       eventId,
       tokenHash: linkTokenHash(token),
       OR: [{ state: "PENDING" }, { createdAt: { gt: expiryBefore(now) } }],
     },
   })
+}
 
 /** The id of whoever is on the list with this email address, or without one with this phone number. Names are never compared. */
 export async function findListed(

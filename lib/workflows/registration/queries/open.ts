@@ -1,3 +1,4 @@
+import { linkMay } from "@/lib/core/accounts/schema/link-rights"
 import { openChannels } from "@/lib/core/channels/queries"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { isArchived, isCalledOff } from "@/lib/core/events/queries/closed"
@@ -26,6 +27,7 @@ export type OpenedLink = { readonly event: EventHead; readonly needsApproval: bo
 
 /** Null for an address that opens nothing. */
 export async function openRegistrationLink(tx: Tx, key: string): Promise<OpenedLink | null> {
+  if (!linkMay("registration", "registration", "write")) return null
   const link = await tx.registrationLink.findFirst({ where: { key, isOn: true } })
   const event = link && (await eventFor(THE_PROGRAM, link.eventId, tx))?.event
   if (!link || !event || !hasGuestList(event)) return null

@@ -38,7 +38,7 @@ export async function withHelpers() {
     form,
     put,
     linkOf,
-    as: async (name: string) => delegateByToken(await linkOf(name), { forTasks: true }),
+    as: async (name: string) => delegateByToken(await linkOf(name), "tasks"),
     send: async () => accepted(await sendRota(organiser, { eventId }, NOW)),
     async addShift(post: string, span: string, names: string[] = [], more = {}) {
       const [id] = accepted(await saveShift(organiser, form(post, span, more), NOW)).ids

@@ -89,7 +89,7 @@ test("somebody of the directory is notified and sees only tasks, until they are 
 
   const token = accepted(await linkTokensFor(organiser, eventId, [id]))[0].path.slice("/p/".length)
   expect(await delegateByToken(token)).toBeNull()
-  expect(await delegateByToken(token, { forTasks: true })).toMatchObject({ participationId: id })
+  expect(await delegateByToken(token, "tasks")).toMatchObject({ participationId: id })
   const standing = standingToken(personId)
   await db().standingLink.create({
     data: { id: personId, personId, tokenHash: linkTokenHash(standing), createdById: organiser.id, createdAt: now },

@@ -76,10 +76,12 @@ test("every form and every route that takes a post is decided, and an unknown ph
   expect([...new Set([...POSTED.keys()].map(belowLink))].sort()).toEqual(Object.keys(ACTS).sort())
   expect([...FORMS.keys()].sort()).toEqual(Object.keys(ACTS["/forms/[form]"]).sort())
   const { own, standing } = await holder("张三", "13900001111")
-  const routes = [...POSTED.keys()].filter((route) => ACTS[belowLink(route)] !== "open")
+  const routes = [...POSTED.keys()].filter(
+    (route) => ACTS[belowLink(route)].decision !== "open" && route !== "/s/[token]/handling/[assignmentId]",
+  )
   for (const address of routes.map((route) => route.replace("/p/[link]", own).replace("/s/[token]", standing)))
     expect.soft(await isAsked(address.replace(/\[\w+]/, "leave"), ""), address).toBe(true)
-  for (const [form, decision] of Object.entries(ACTS["/forms/[form]"]))
+  for (const [form, { decision }] of Object.entries(ACTS["/forms/[form]"]))
     expect.soft(await isAsked(`${own}/forms/${form}`, ""), form).toBe(decision !== "open")
   for (const [path, fields, asked] of [
     ["/forms/answer", "answer=ATTEND", false],

@@ -22,9 +22,9 @@ import { db } from "@/lib/platform/db"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { linksLeftBehind } from "@/lib/workflows/links/queries/left-behind"
 import { linksPage } from "@/lib/workflows/links/queries/page-data"
-import { linksView } from "@/lib/workflows/links/schema"
+import { disableInput, linksView } from "@/lib/workflows/links/schema"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
-import { endLinks, replaceAllLinks, replaceKnownLinks } from "@/lib/workflows/links/store/end"
+import { endLinks, replaceAllLinks, replaceKnownLinks, setDisabledWithLinks } from "@/lib/workflows/links/store/end"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -176,6 +176,21 @@ it("a disabled account keeps no way in once the links that it knows are replaced
   expect(await rowsWithTokens(process.env.DATABASE_URL)).toEqual([])
 })
 
+it("disabling an account replaces the links that it saw, unless the administrator keeps them or it is refused", async () => {
+  const session = await smallSession("disabling")
+  const { organiser, second, eventId, people } = session
+  const admin = await makeUser("disabler", "ADMINISTRATOR")
+  const stillOpens = async (viewer, name: string, choice: object) => {
+    const [{ path }] = accepted(await linkTokensFor(viewer, eventId, [people[name]]))
+    const input = disableInput.parse({ userId: viewer.id, disabled: true, ...choice })
+    return [codeOf(await setDisabledWithLinks(admin, input, NOW)), (await delegateByToken(tokenIn(path))) !== null]
+  }
+  expect(await stillOpens(organiser, "李龚", {})).toEqual(["accepted", false])
+  expect(await stillOpens(second, "张三", { replacesLinks: false })).toEqual(["accepted", true])
+  expect(await stillOpens(admin, "王伟", {})).toEqual(["not_yourself", true])
+  expect((await linksLeftBehind(admin, NOW)).map(({ userId }) => userId)).toEqual([second.id])
+})
+
 it("a link of an earlier release opens no more to its maker than before, until it is replaced", async () => {
   const [first, second] = [await smallSession("3"), await smallSession("4")]
   const personId = await personOf(first.people.李龚)
@@ -239,7 +254,7 @@ it.each([
   const working = async () =>
     (
       await Promise.all([
-        ...standing.map(standingLinkByToken),
+        ...standing.map((token) => standingLinkByToken(token)),
         ...pages.map((path) => delegateByToken(tokenIn(path))),
         ...feeds.map((path) => feedByToken(tokenIn(path))),
       ])

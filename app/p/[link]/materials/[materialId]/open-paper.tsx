@@ -53,7 +53,7 @@ export function withOpenPaper(
 ): Promise<Response> {
   const answer = async (): Promise<Response> => {
     const { link, materialId } = await params
-    const reader = await delegateByToken(link)
+    const reader = await delegateByToken(link, "papers")
     if (!reader) return gonePage()
     const words = await ownWords()
     const { papers, watermark } = await readingOf(reader, clock.now())

@@ -58,7 +58,7 @@ export default async function NoticePage({ params }: Props) {
   const changes = isOfVersion ? await loadNoticeChanges(delegate, recipientId) : []
   const offersSeries = item.kind === "PUBLISHED" && Boolean(part.seriesId && (await loadStandingLink(delegate)))
   const letter = await ownLetter(delegate, recipientId)
-  const contact = await contactFor(delegate.participationId, null)
+  const contact = await contactFor(delegate.participationId)
   const scan = letter && (await scanOf(letterVersion(letter)))
   const setText = scan?.isRecord ? [{ id: "text", name: wordsFor(words.locale, "letters")("scan.text") }] : []
   const files = letter

@@ -13,7 +13,7 @@ type Context = { params: Promise<{ token: string; teamId: string }> }
 /** Null unless the holder of the link is responsible for the team. */
 async function leaderOf({ params }: Context) {
   const { token, teamId } = await params
-  const link = await standingLinkByToken(token)
+  const link = await standingLinkByToken(token, "rounds", "write")
   return link && (await teamOfLink(link, teamId)) ? { link, teamId } : null
 }
 

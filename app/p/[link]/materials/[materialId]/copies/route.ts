@@ -10,7 +10,7 @@ type Context = { params: Promise<{ link: string; materialId: string }> }
 /** The holder of the link, if they collect the copies of this paper. */
 async function collectorOf({ params }: Context) {
   const { link, materialId } = await params
-  const actor = await delegateByToken(link)
+  const actor = await delegateByToken(link, "papers", "write")
   if (!actor) return null
   const ask = { eventId: actor.eventId, materialId }
   return (await numberedFor(actor, ask)) && { actor, ask }

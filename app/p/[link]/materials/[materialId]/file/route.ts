@@ -9,7 +9,7 @@ import { closedPage, type PaperContext } from "../open-paper"
 /** An attachment of a meeting or an item to which the holder of the link is invited. */
 export const GET = route({}, async (_: Request, { params }: PaperContext) => {
   const { link, materialId } = await params
-  const reader = await delegateByToken(link)
+  const reader = await delegateByToken(link, "papers")
   if (!reader) return gonePage()
   const file = await loadOwnFile(reader, materialId)
   return file ? fileAnswer(file) : closedPage(link, await ownWords(), "attachments")

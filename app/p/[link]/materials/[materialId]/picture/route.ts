@@ -9,7 +9,7 @@ type Context = { params: Promise<{ link: string; materialId: string }> }
 export const GET = route({}, async (request: Request, { params }: Context) => {
   const { link, materialId } = await params
   const page = Number(new URL(request.url).searchParams.get("page") ?? 1)
-  const reader = await delegateByToken(link)
+  const reader = await delegateByToken(link, "papers")
   const picture = reader && (await pageFor(reader, { materialId, page }, clock.now()))
   if (!picture?.ok) return new Response(null, { status: 404, headers: { "Cache-Control": "private, no-store" } })
   const headers = {

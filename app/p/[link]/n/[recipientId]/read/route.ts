@@ -15,7 +15,7 @@ export const POST = route(
   { writes: true, bytes: 1_000 },
   async (_request: Request, { params }: { params: Promise<Params> }) => {
     const { link, recipientId } = await params
-    const delegate = await delegateByToken(link)
+    const delegate = await delegateByToken(link, "home", "write")
     if (!delegate) return new Response(null, { status: 404 })
     const reading = { viewer: await signedInUser(), shownAt: clock.now() }
     if (await recordReading([{ link, participationId: delegate.participationId }], reading))
