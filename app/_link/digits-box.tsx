@@ -13,7 +13,7 @@ type Props = Asked & { locale: Locale; refused?: string }
 
 /** What the holder is asked, and whom they can ring. That is never their own number. */
 export async function digitsQuestion(holder: CheckedHolder, participationId: string | null): Promise<Asked> {
-  const contact = await contactFor(participationId)
+  const contact = await contactFor(participationId, holder.kind === "person" ? holder.id : null)
   const isOwn = holder.phone !== "" && contact?.phone.replace(/\D/g, "").includes(holder.phone.slice(-7))
   return { name: holder.name, question: await questionFor(holder), contact: isOwn ? null : contact }
 }

@@ -47,5 +47,9 @@ export function readInput<S extends z.ZodType>(schema: S, input: unknown): Outco
   const over = (parsed.error?.issues ?? []).filter((issue) => issue.code === "too_big")
   const [first] = over
   const overLimit = over.map(({ path }) => path.join("."))
-  return refuse({ code: "bad_input", fields, ...(first && { what: first.origin, most: Number(first.maximum), overLimit }) })
+  return refuse({
+    code: "bad_input",
+    fields,
+    ...(first && { what: first.origin, most: Number(first.maximum), overLimit }),
+  })
 }

@@ -146,7 +146,7 @@ export async function scheduleTab(home: Home, words: OwnWords, look: Look): Prom
   const [absenceCard, card, contact] = await Promise.all([
     absence && "entry" in absence ? meetingCard(absence, words, now, absence.event !== branded) : null,
     carded && carded !== absence ? meetingCard(carded, words, now, carded.event !== branded) : null,
-    contactFor(main && !ringsOffice ? main.delegate.participationId : null),
+    contactFor(main && !ringsOffice ? main.delegate.participationId : null, standing?.personId ?? null),
   ])
   const requests = leaveRows(events, [absence, carded], words)
   const pages = hasMeeting ? [] : await Promise.all(events.map((event) => pagesOfEvent(home, event, words)))

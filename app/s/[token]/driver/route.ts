@@ -30,6 +30,6 @@ export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, context
   return offlineSync(request, {
     deed: driverDeed,
     take: (entry) => takeDriverEntry(driver, entry, clock.now()),
-    view: async (now) => ({ ...(await driverView(driver, now)), contact: await contactFor(null) }),
+    view: async (now) => ({ ...(await driverView(driver, now)), contact: await contactFor(null, driver.personId) }),
   })
 })

@@ -31,8 +31,8 @@ async function pathFor(
 }
 
 /** A message outside any event has no contact of its own, and names that of the office. */
-async function signatureOf({ eventId, participationId, words }: HandLine): Promise<string[]> {
-  const found = eventId === OFFICE_ID && words.signature.length < 2 ? await contactFor(participationId) : null
+async function signatureOf({ eventId, participationId, personId, words }: HandLine): Promise<string[]> {
+  const found = eventId === OFFICE_ID && words.signature.length < 2 ? await contactFor(participationId, personId) : null
   if (!found) return words.signature
   const contact = `${found.name} ${found.phone}`.trim()
   return [...new Set([wordsFor(officeLocale(), "notices")("meeting.contact", { contact }), ...words.signature])]

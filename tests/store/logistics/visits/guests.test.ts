@@ -65,7 +65,7 @@ test.each([
   expect(codeOf(await replaceGuest(clerk, typed("卢晓芸", sex), NOW))).toBe("no_such_person")
 })
 
-test("the guests' copy gives the telephone of whom they ring, or says that it lacks one", async () => {
+test("the guests' copy gives the telephone that was entered for whom they ring, or says that it lacks one", async () => {
   const fields = {
     kind: "reception",
     unit: "南川县",
@@ -80,5 +80,7 @@ test("the guests' copy gives the telephone of whom they ring, or says that it la
   }
   expect(await copy()).toContain("联系人苏波尚无电话")
   await db().person.create({ data: { name: "苏波", phone: "13900002201", users: { connect: { id: clerk.id } } } })
-  expect(await copy()).toContain("联系人苏波13900002201")
+  expect(await copy()).not.toContain("13900002201")
+  await db().visit.updateMany({ where: { eventId }, data: { handlerName: "苏波 13900002202" } })
+  expect(await copy()).toContain("联系人苏波13900002202")
 })

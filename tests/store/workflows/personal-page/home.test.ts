@@ -100,13 +100,13 @@ test("the home says what to do, what is next, the days and whom to ring", async 
     "代表团审议",
     "晚餐",
     "云溪宾馆 301",
-    "联络员 王伟",
+    "有事请拨：田梅 8123",
     "日程",
     "通知",
     "我的",
   ]
   expect(await textAt(home)).toMatch(new RegExp([...order, ...rest].join(".*"), "s"))
-  expect(html).toContain('href="tel:13900000000"')
+  expect(html.match(/tel:\d+/g)).not.toContain("tel:13900000000")
   expect(html).not.toMatch(/>(材料|建议)</)
   const own = { participationId: busy.id, standingLinkId: { not: null } }
   expect(await db().personalLink.findMany({ where: own })).toMatchObject([{ lastOpenedAt: null }])

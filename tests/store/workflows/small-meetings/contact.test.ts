@@ -8,9 +8,9 @@ import { makeUser } from "@/tests/support/users"
 freshDatabase()
 
 test.each<[string, string, object | null, string]>([
-  ["the account's own", "13800000001", null, "13800000001"],
-  ["the further number of a record without one of its own", "", null, "8201"],
-  ["the account's own where the body has none", "13800000002", {}, "13800000002"],
+  ["never the account's own from the directory", "13800000001", null, ""],
+  ["never a further number from the directory", "", null, ""],
+  ["blank where the body has none", "13800000002", {}, ""],
   ["the one that the body remembers", "13800000003", { contactPhone: "8300" }, "8300"],
   ["blank beside a colleague's name", "13800000004", { contactName: "罗小雪" }, ""],
 ])("the form's contact number is %s", async (title, phone, customs, expected) => {
