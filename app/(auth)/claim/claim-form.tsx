@@ -43,7 +43,9 @@ export function ClaimForm({ token }: { token: string }) {
     setDiffer(password === null)
     if (password === null) return
     const loginName = String(given.get("loginName"))
-    const outcome = await run({ token, loginName, displayName: String(given.get("displayName")), password, profile })
+    const displayName = String(given.get("displayName"))
+    const email = String(given.get("email")).trim() || null
+    const outcome = await run({ token, loginName, displayName, email, password, profile })
     if (!outcome?.ok) return
     setLeaving(true)
     const answer = await requestSignIn(loginName, password)
@@ -77,6 +79,15 @@ export function ClaimForm({ token }: { token: string }) {
           autoComplete="username"
           autoCapitalize="none"
           spellCheck={false}
+        />
+        <TextField
+          name="email"
+          type="email"
+          label={t("email")}
+          hint={t("claim.emailHint")}
+          error={bad.includes("email") ? t("claim.emailWrong") : undefined}
+          maxLength={254}
+          autoComplete="email"
         />
         <NewPasswordFields differ={differ} />
         <ProfileFields value={profile} onChange={setChosen} />

@@ -27,6 +27,8 @@ export const claimInput = z.object({
   token: tokenInput,
   loginName: loginNameInput,
   displayName: displayNameInput,
+  /** For password resets and reported problems. */
+  email: emailInput.nullish(),
   password: passwordInput,
   profile: profileInput.optional(),
 })

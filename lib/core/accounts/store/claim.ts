@@ -63,11 +63,12 @@ export async function claimAdministrator(input: Claim): Promise<Outcome<{ userId
       data: { usedAt: now },
     })
     if (taken.count !== 1 || (await tx.user.count()) > 0) return refuse({ code: "claim_not_valid" })
-    const { loginName, displayName } = input
+    const { loginName, displayName, email = null } = input
     const user = await tx.user.create({
       data: {
         loginName,
         displayName,
+        email,
         role: "ADMINISTRATOR",
         passwordHash,
         mustChangePassword: false,
@@ -81,7 +82,7 @@ export async function claimAdministrator(input: Claim): Promise<Outcome<{ userId
     await writeAudit(tx, actor, {
       action: "account.claim",
       subject,
-      after: { loginName, displayName, role: user.role, ...input.profile },
+      after: { loginName, displayName, ...(email && { email }), role: user.role, ...input.profile },
     })
     return accept({ userId: user.id })
   })

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest"
+import { claimInput } from "@/lib/core/accounts/schema"
 import { claimAdministrator, claimIsOpen, issueClaim } from "@/lib/core/accounts/store/claim"
 import { db } from "@/lib/platform/db"
 import { emptyTables, freshDatabase } from "@/tests/support/database"
@@ -26,6 +27,18 @@ describe("claiming the first account", () => {
     expect(await claimIsOpen(token)).toBe(false)
     expect(await claimWith(token, "second")).toMatchObject({ ok: false, refusal: { code: "claim_not_valid" } })
     expect(await issueClaim()).toBeNull()
+  })
+
+  it.each([
+    [" Zhou@Example.cn", "zhou@example.cn"],
+    [null, null],
+    [undefined, null],
+  ])("stores the address %j as %j", async (email, stored) => {
+    const token = (await issueClaim())?.token
+    await claimAdministrator(
+      claimInput.parse({ token, loginName: "zhou", displayName: "周", password: PASSWORD, email }),
+    )
+    expect(await db().user.findFirstOrThrow()).toMatchObject({ email: stored })
   })
 
   it("leaves the token good when the password is refused", async () => {
