@@ -38,6 +38,7 @@ import { unitMeeting } from "./parts/unit-meeting"
 import { veterans } from "./parts/veterans"
 import { visits } from "./parts/visits"
 import { yearPlan } from "./parts/year-plan"
+import { demoRoster } from "./sample-files"
 
 /** Each part may use what those before it have made. To add one, write its file in parts/ and name it here. */
 const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
@@ -88,10 +89,10 @@ export async function loadLivingDemo(onProgress?: (done: number, all: number) =>
   const firstDay = sessionStart(dayAfter(today, DAYS_TO_SESSION), 1)
   const all = PARTS.length + 1
   onProgress?.(0, all)
-  const { id: eventId } = await loadSession(users, firstDay)
+  const { id: eventId } = await loadSession(users, firstDay, await demoRoster())
   const access = await demoAccess(users, eventId)
   const { settings } = await db().event.findUniqueOrThrow({ where: { id: eventId } })
-  const reachable = { ...eventSettings.parse(settings), contactName: "大会秘书处", contactPhone: "0555-5550188" }
+  const reachable = { ...eventSettings.parse(settings), contactName: "大会秘书处", contactPhone: "0555-0000188" }
   must("contact", await updateSettings(must("organiser", users.get("ORGANISER")), eventId, reachable))
   const office: DemoOffice = {
     now: clock.now(),

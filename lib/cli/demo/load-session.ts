@@ -6,6 +6,7 @@ import { saveHall } from "@/lib/core/venues/store/hall"
 import type { Role, UserActor } from "@/lib/kernel/actor"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { db } from "@/lib/platform/db"
+import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { importRoomsFile, importRosterFile, importScheduleFile } from "./import-files"
 import { must } from "./must"
 import { publishFirstVersion } from "./publish-first"
@@ -26,6 +27,7 @@ const HALLS = { 大礼堂: "hall.json", 主席团会议室: "presidium-room.json
 export async function loadSession(
   users: ReadonlyMap<Role, UserActor>,
   firstDay: string = SAMPLE_FIRST_DAY,
+  roster: SpreadsheetFile = { name: "roster.xlsx", bytes: sample("roster.xlsx") },
 ): Promise<{ id: string }> {
   const organiser = must("organiser", users.get("ORGANISER"))
   const checker = must("checker", users.get("CHECKER"))
@@ -48,7 +50,7 @@ export async function loadSession(
   )
   await admitAccounts(users, eventId)
   const schedule = await sampleSchedule(firstDay)
-  must("roster", await importRosterFile(organiser, eventId, sample("roster.xlsx"), "roster.xlsx"))
+  must("roster", await importRosterFile(organiser, eventId, roster.bytes, roster.name))
   must("schedule", await importScheduleFile(organiser, eventId, schedule.bytes, schedule.name))
   await repairSchedule(organiser, eventId, firstDay)
   await writeOpeningAgenda(organiser, eventId, "4")

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import path from "node:path"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { productRoot } from "@/lib/platform/root"
-import { readTables, type SpreadsheetFile, writeCsv } from "@/lib/platform/xlsx"
+import { readTables, type SpreadsheetFile, writeWorkbook } from "@/lib/platform/xlsx"
 import { must } from "./must"
 
 /** The first day of the session in the sample's schedule. */
@@ -15,13 +15,21 @@ export const sample = (name: string, folder = "county-session"): Buffer =>
 export const movedDay = (day: string, firstDay: string): string =>
   dayAfter(firstDay, (Date.parse(day) - Date.parse(SAMPLE_FIRST_DAY)) / 86_400_000)
 
-/** The sample's schedule for a session that begins on `firstDay`. */
-export async function sampleSchedule(firstDay: string): Promise<SpreadsheetFile> {
-  const file = { name: "schedule.xlsx", bytes: sample("schedule.xlsx") }
-  if (firstDay === SAMPLE_FIRST_DAY) return file
-  const [table] = must("schedule", await readTables(file))
-  const [headers = [], ...rows] = must("schedule", table).rows.map((row) =>
-    row.map((cell) => String(cell ?? "").replace(/^\d{4}-\d\d-\d\d$/, (day) => movedDay(day, firstDay))),
-  )
-  return { name: "schedule.csv", bytes: writeCsv({ columns: headers.map((header) => ({ header })), rows }) }
+/** A workbook of the sample, with every text passed through `change`. */
+async function changedSample(name: string, change: (text: string) => string): Promise<SpreadsheetFile> {
+  const sheets = must(name, await readTables({ name, bytes: sample(name) })).map((table) => {
+    const [headers = [], ...rows] = table.rows.map((row) => row.map((cell) => change(String(cell ?? ""))))
+    return { name: table.sheet, columns: headers.map((header) => ({ header })), rows }
+  })
+  return { name, bytes: await writeWorkbook(sheets) }
 }
+
+/** The sample's schedule for a session that begins on `firstDay`. */
+export const sampleSchedule = async (firstDay: string): Promise<SpreadsheetFile> =>
+  firstDay === SAMPLE_FIRST_DAY
+    ? { name: "schedule.xlsx", bytes: sample("schedule.xlsx") }
+    : changedSample("schedule.xlsx", (text) => text.replace(/^\d{4}-\d\d-\d\d$/, (day) => movedDay(day, firstDay)))
+
+/** The sample's roster with numbers that cannot be real: no mobile number in China begins with 10. */
+export const demoRoster = (): Promise<SpreadsheetFile> =>
+  changedSample("roster.xlsx", (text) => text.replace(/^1\d\d(?=\d{8}$)/, "100"))

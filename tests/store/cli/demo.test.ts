@@ -48,6 +48,7 @@ import { lodgingFor } from "@/lib/logistics/lodging/queries/page-data"
 import { guestChanges, guestsAt } from "@/lib/logistics/lodging/rules/hotel-list"
 import { mealsFor } from "@/lib/logistics/meals/queries/meals"
 import { visitList } from "@/lib/logistics/visits/queries/list"
+import { catalogueOf } from "@/lib/platform/catalogue"
 import { clock, followClock } from "@/lib/platform/clock"
 import { closeDb, db } from "@/lib/platform/db"
 import { DEMO_SETTINGS } from "@/lib/platform/demo-mailbox"
@@ -91,6 +92,18 @@ beforeAll(async () => {
 afterAll(() => {
   followClock(Date.now())
   vi.unstubAllEnvs()
+})
+
+test("no table holds a phone number that could be real", async () => {
+  // Mobile numbers begin with 13 to 19, and no number within an area begins with 0.
+  const real = "(?<![0-9A-Za-z_.-])(1[3-9][0-9]{9}|0[1-9][0-9]{1,2}-?[2-9][0-9]{6,7})(?![0-9A-Za-z_-])"
+  const found = []
+  for (const name of (await catalogueOf(db())).tables.keys()) {
+    const sql = `SELECT '${name} ' || substring(t::text FROM $1) AS number FROM "${name}" t WHERE t::text ~ $1 LIMIT 1`
+    found.push(...(await db().$queryRawUnsafe(sql, real)))
+  }
+  expect(found).toEqual([])
+  expect(await db().person.count({ where: { phone: { startsWith: "100" } } })).toBeGreaterThan(300)
 })
 
 test("Today has a meeting in session for every account, and something that waits for all but the door", async () => {

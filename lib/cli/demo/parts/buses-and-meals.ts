@@ -35,7 +35,7 @@ export async function buses({ organiser, now, session: { eventId } }: DemoOffice
       stop: `${HOTEL}门前`,
       leaderId: leaders[at]?.id,
     }
-    const more = { plate: `云K6010${at + 1}`, driverPhone: `1390000060${at + 1}` }
+    const more = { plate: `云K6010${at + 1}`, driverPhone: `1000001060${at + 1}` }
     must(bus.name, await saveBus(organiser, saveBusInput.parse({ ...bus, ...more }), now))
   }
   const pageDataNow = async () => must("buses", (await busesFor(organiser, eventId, now)) ?? undefined)

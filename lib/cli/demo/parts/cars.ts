@@ -94,7 +94,7 @@ export async function smallFleet(
     must("distance", await saveDistance(tx, actor, { ...ends, minutes: 10, kilometres: 6 }))
     for (const [index, { driver: name, ...car }] of CARS.entries()) {
       const person = await tx.person.create({
-        data: { name, unit: "县人大常委会", post: "驾驶员", phone: `1390000900${index}` },
+        data: { name, unit: "县人大常委会", post: "驾驶员", phone: `1000001900${index}` },
       })
       const licence = { licence: "C1", licenceUntil: dayAfter(today, 900), hired: false, retired: false } as const
       const { driverId } = must(name, await saveDriver(tx, actor, { ...licence, personId: person.id }))

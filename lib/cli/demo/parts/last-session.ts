@@ -13,7 +13,7 @@ import { admitAccounts, writeOpeningAgenda } from "../load-session"
 import { must } from "../must"
 import { bodyIdOf, type DemoOffice, listedIn } from "../office"
 import { publishFirstVersion } from "../publish-first"
-import { sample } from "../sample-files"
+import { demoRoster } from "../sample-files"
 import { seatMeetings } from "../seat-meetings"
 import { shareOutTasks } from "../share-out-tasks"
 import { electChairpersons } from "../steps/election"
@@ -38,7 +38,8 @@ async function plan({ users, organiser }: DemoOffice, startsOn: string): Promise
   const { eventId } = must("event", await createEvent(organiser, { ...titles, startsOn, endsOn, zone: DEFAULT_ZONE }))
   await admitAccounts(users, eventId)
   must("body", await setEventBody(organiser, { eventId, bodyId: await bodyIdOf("congress") }))
-  must("roster", await importRosterFile(organiser, eventId, sample("roster.xlsx"), "roster.xlsx"))
+  const roster = await demoRoster()
+  must("roster", await importRosterFile(organiser, eventId, roster.bytes, roster.name))
   must(
     "schedule",
     await importScheduleFile(organiser, eventId, Buffer.from(scheduleOf(startsOn, endsOn)), "schedule.csv"),

@@ -13,7 +13,7 @@ import { writeStays } from "@/lib/logistics/lodging/store/write"
 import { must } from "../must"
 import type { DemoOffice } from "../office"
 
-const HOTEL = { name: "云溪宾馆", address: "滨河路18号", phone: "0555-5550100" }
+const HOTEL = { name: "云溪宾馆", address: "滨河路18号", phone: "0555-0000100" }
 const LODGED = 150
 
 /** Five floors of 22 rooms. The first two of each have one bed, and the next is step-free. */

@@ -22,7 +22,7 @@ export async function sessionMails({ users, organiser, now, session: { eventId }
     welcome: "欢迎各位代表出席会议。会议期间请佩戴代表证，提前 15 分钟入场。",
     address: "云溪县城人民路1号",
     contactName: "大会秘书处",
-    contactPhone: "0555-5550188",
+    contactPhone: "0555-0000188",
   })
   const opening = "现将会议日程和您的座位、食宿安排通知如下，请按时出席，并回复是否参加。"
   must("invitation", await saveInvitation(organiser, { eventId, subject: "", opening }))

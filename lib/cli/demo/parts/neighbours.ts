@@ -20,9 +20,9 @@ import { callMeeting } from "../steps/small-meeting"
 import { COMMITTEE_ROOM } from "./premises"
 
 const OFFICES = [
-  { name: "县委办", liaisonName: "韩雪松", liaisonPhone: "19900002101", leaderName: "邵立群" },
-  { name: "县政府办", liaisonName: "林晓岚", liaisonPhone: "19900002102", leaderName: "贺振华" },
-  { name: "县政协办", liaisonName: "毕文博", liaisonPhone: "19900002103", leaderName: "欧阳岚" },
+  { name: "县委办", liaisonName: "韩雪松", liaisonPhone: "10000002101", leaderName: "邵立群" },
+  { name: "县政府办", liaisonName: "林晓岚", liaisonPhone: "10000002102", leaderName: "贺振华" },
+  { name: "县政协办", liaisonName: "毕文博", liaisonPhone: "10000002103", leaderName: "欧阳岚" },
 ]
 
 /** The file that a neighbour's installation would export, with one afternoon of one leader. */
@@ -49,7 +49,7 @@ export async function neighbours(office: DemoOffice): Promise<void> {
     must("request", await saveRequest(organiser, request, now))
     units.push({ neighbourId, joins: true, ...liaison })
   }
-  must("joint", await saveJoint(organiser, { meetingId, liaisonName: clerk.name, liaisonPhone: "19900001327", units }))
+  must("joint", await saveJoint(organiser, { meetingId, liaisonName: clerk.name, liaisonPhone: "10000001327", units }))
   const first = must("request", (await requestsFor(organiser, { meetingId }))[0])
   const answer = answerInput.parse({ seen: requestStamp(first), answer: "yes", answeredBy: units[0]?.liaisonName })
   must("answer", await answerRequest(String(first.path).slice("/n/".length), answer, now))

@@ -115,7 +115,7 @@ export async function replies(office: DemoOffice): Promise<void> {
       assignmentId,
       replyId,
       signedBy: "高志远",
-      contact: "办公室 0571-5550100",
+      contact: "办公室 0555-0000100",
       ...reply,
     })
     must("reply", await saveReply(organiser, input, after(days)))

@@ -58,7 +58,7 @@ function rollFile() {
     name,
     `原${POSTS[index % POSTS.length]}`,
     `${1934 + ((index * 7) % 22)}-${1 + (index % 12)}`,
-    `1390000${7100 + index}`,
+    `1000001${7100 + index}`,
     `城关镇${streets[index % streets.length]}${12 + index}号`,
     SPOUSES[name] ?? "",
     WISHES[index % WISHES.length],

@@ -13,7 +13,7 @@ async function paperOf(eventId: string) {
 export async function draftPaper({ clerk }: DemoOffice, eventId: string): Promise<void> {
   must("paper", await draftLetter(clerk, draftLetterInput.parse({ eventId, kind: "meeting", meetingId: null })))
   const { ask, content } = await paperOf(eventId)
-  const fields = { ...content, series: "云人常办", contact: "联系人：苏波，电话：19900001327" }
+  const fields = { ...content, series: "云人常办", contact: "联系人：苏波，电话：10000001327" }
   must("paper", await editLetter(clerk, { ...ask, edit: "fields", fields }))
 }
 

@@ -12,7 +12,7 @@ export async function callMeeting(
   form: z.input<typeof holdInput>,
   now: Date,
 ): Promise<HeldMeeting> {
-  const usual = { contactName: clerk.name, contactPhone: "19900001327", owners: { NAME_CARDS: clerk.id } }
+  const usual = { contactName: clerk.name, contactPhone: "10000001327", owners: { NAME_CARDS: clerk.id } }
   const meeting = must(form.title, await holdMeeting(organiser, holdInput.parse({ ...usual, ...form }), now))
   must(`notice of ${form.title}`, await sendMeetingNotice(organiser, meeting, now))
   return meeting
