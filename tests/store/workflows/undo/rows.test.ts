@@ -70,8 +70,8 @@ test("every table has its rows noted, except logs, messages, accounts and links"
     (name) => !noted.includes(name) && !/^_/.test(name),
   )
   expect(others.sort().join(" "), "a migration calls note_rows_of for a new table").toBe(
-    "ApiCall ApiChange ApiToken AuditSeal BackupRun ChannelLookup ClaimToken FeedLink HandMessage HeardFact Invitation KnownLink LastReminder LinkCheck LinkUse Notice NoticeRecipient " +
-      "OutboxMessage PasswordLink PersonalLink RowChange Session SignInAttempts StandingLink Step User WebhookDelivery",
+    "ApiCall ApiChange ApiToken AuditSeal BackupCopy BackupRun ChannelLookup ClaimToken Erasure FeedLink HandMessage HeardFact Invitation KnownLink LastReminder LinkCheck LinkUse Notice NoticeRecipient " +
+      "OutboxMessage PasswordLink PersonalLink RestoreHold RowChange SentBeforeRestore Session SignInAttempts StandingLink Step User WebhookDelivery",
   )
 })
 
