@@ -1,4 +1,5 @@
 import type { ChannelSettings, SendingChannel } from "./channels"
+import { signInUser } from "./mail-sign-in"
 
 const HOUR = 3600
 const DAY = 24 * HOUR
@@ -55,9 +56,16 @@ const USUAL: Readonly<Record<SendingChannel, ChannelLimits>> = {
 }
 
 const EXCHANGE_ONLINE = /^smtps?:\/\/(?:[^/]*@)?smtp\.(?:office365\.com|partner\.outlook\.cn)\b/i
+const GOOGLE = /^smtps?:\/\/(?:[^/]*@)?smtp\.(?:gmail|googlemail)\.com\b/i
+/** An account of Google Workspace has an address at its own domain. A bare name is one at gmail.com. */
+const WORKSPACE_USER = /(?:@|%40)(?!(?:gmail|googlemail)\.com$)/i
 
-function usualLimits(kind: SendingChannel, { provider, url }: ChannelSettings): ChannelLimits {
-  if (kind === "mail" && EXCHANGE_ONLINE.test(url)) return { ...USUAL.mail, connections: 3, perMinute: 30 }
+function usualLimits(kind: SendingChannel, settings: ChannelSettings): ChannelLimits {
+  const { provider, url } = settings
+  if (kind === "mail" && EXCHANGE_ONLINE.test(url))
+    return { ...USUAL.mail, connections: 3, perMinute: 30, perDay: 10_000 }
+  if (kind === "mail" && GOOGLE.test(url))
+    return { ...USUAL.mail, perDay: WORKSPACE_USER.test(signInUser(settings)) ? 2000 : 500 }
   // 钉钉 does not say for how long its robot remembers a msgUuid; its page advises the repeat after a time-out.
   if (kind === "robot" && provider === "dingtalk") return { ...USUAL.robot, knowsRepeats: 5 }
   return USUAL[kind]

@@ -64,7 +64,9 @@ export const channelSettings = z.object({
   refreshToken: z.string().trim().max(4000).default(""),
   tokenUrl: text,
   scope: text,
-  /** Whether a password or token needs TLS. "": never asked, as with the environment and with settings of earlier releases. */
+  /** The last day of the client secret; "" when it is not known. */
+  secretExpiresOn: z.union([z.literal(""), z.iso.date()]).default(""),
+  /** Whether the administrator has allowed a connection without TLS. "": never asked, as with the environment and with settings of earlier releases. */
   encryption: z.enum(["", "required", "waived"]).default(""),
   /** Yuan for one segment of an SMS. */
   price: z.number().min(0).max(10).default(0),

@@ -1,4 +1,5 @@
 import type { ChannelKind, ChannelSettings, SignInMethod } from "./channels"
+import { isLoopback } from "./link-address"
 
 // The addresses and the scope are those of the providers' documents, which docs/reference/mail-providers.md names.
 
@@ -12,12 +13,29 @@ export const presetServer = (kind: ChannelKind, method: SignInMethod): string | 
 
 export const usesOAuth = ({ signIn }: ChannelSettings): boolean => signIn !== "password"
 
-/** Whether a password or a token is sent. The environment has its user in the address. */
-export const signsIn = ({ account, url }: ChannelSettings): boolean =>
-  account !== "" || (URL.canParse(url) && new URL(url).username !== "")
+/** Who signs in; "" for nobody. The environment has its user in the address, where it stays percent-encoded. */
+export const signInUser = ({ account, url }: ChannelSettings): string =>
+  account || (URL.canParse(url) ? new URL(url).username : "")
 
+/** Whether a password or a token is sent. */
+export const signsIn = (settings: ChannelSettings): boolean => signInUser(settings) !== ""
+
+/** Whether an option in an SMTP address asks nodemailer to do without TLS. */
+export function optsOutOfTls(url: string): boolean {
+  if (!/^smtps?:/i.test(url) || !URL.canParse(url)) return false
+  const options = new URL(url).searchParams
+  return options.get("ignoreTLS") === "true" || ![null, "true"].includes(options.get("requireTLS"))
+}
+
+const isOnThisMachine = (url: string): boolean => URL.canParse(url) && isLoopback(new URL(url).hostname)
+
+/** Whether the way to `address` leaves this machine, and nobody has allowed it to be unencrypted. */
+export const needsTlsTo = (address: string, { encryption, url, proxy }: ChannelSettings): boolean =>
+  encryption !== "waived" && !optsOutOfTls(url) && ![address, proxy || address].every(isOnThisMachine)
+
+/** Whether a server without TLS is given nothing. A password that was saved for TLS is kept from this machine's own servers too. */
 export const requiresTls = (settings: ChannelSettings): boolean =>
-  settings.encryption === "required" && signsIn(settings)
+  needsTlsTo(settings.url, settings) || (settings.encryption === "required" && signsIn(settings))
 
 /** The address of the token server; "" for a password. */
 export const tokenAddress = ({ signIn, tenant, tokenUrl }: ChannelSettings): string =>

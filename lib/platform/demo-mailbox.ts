@@ -14,9 +14,9 @@ export const DEMO_SETTINGS = {
 /** The `providerId` of each outbox row that the mailbox has received begins with this. */
 export const RECEIVED_BY_DEMO = "demo:"
 
-/** It takes both settings, so that no real installation loses its mail here. */
-export const isDemoMailbox = (url = process.env.SMTP_URL): boolean =>
-  url === MAILBOX_URL && process.env.HUIWU_DEMO === DEMO_SETTINGS.HUIWU_DEMO
+/** A demo sends nothing, by any channel. It takes both settings, so that no real installation loses its messages. */
+export const isDemo = (): boolean =>
+  process.env.SMTP_URL === MAILBOX_URL && process.env.HUIWU_DEMO === DEMO_SETTINGS.HUIWU_DEMO
 
-/** Accepts every mail and opens no connection. The mailbox page shows the outbox's own rows, so no link is stored. */
+/** Accepts every message and opens no connection. The mailbox page shows the outbox's own rows, so no link is stored. */
 export const demoTransport = (): MailTransport => transportOf(async ({ messageId }) => RECEIVED_BY_DEMO + messageId)

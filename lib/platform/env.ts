@@ -22,6 +22,7 @@ const shape = z.object({
     .optional(),
   SMTP_OAUTH_CLIENT_ID: z.string().max(500).optional(),
   SMTP_OAUTH_CLIENT_SECRET: z.string().max(500).optional(),
+  SMTP_OAUTH_SECRET_EXPIRES: z.iso.date().optional(),
   SMTP_OAUTH_REFRESH_TOKEN: z.string().max(4000).optional(),
   SMTP_OAUTH_SCOPE: z.string().max(500).optional(),
   MAIL_FROM: z.string().min(3).max(200).default("会务 <huiwu@localhost>"),
@@ -66,6 +67,7 @@ const words: Record<string, readonly [zh: string, en: string]> = {
   ],
   SMTP_OAUTH_CLIENT_ID: atMost(500),
   SMTP_OAUTH_CLIENT_SECRET: atMost(500),
+  SMTP_OAUTH_SECRET_EXPIRES: ["应为日期，如 2028-06-30", "must be a date such as 2028-06-30"],
   SMTP_OAUTH_REFRESH_TOKEN: atMost(4000),
   SMTP_OAUTH_SCOPE: atMost(500),
   HUIWU_OIDC_ISSUER: [

@@ -38,6 +38,7 @@ function oauthOfEnvironment(): Partial<ChannelSettings> {
     account: decodePercents(new URL(url).username),
     clientId: process.env.SMTP_OAUTH_CLIENT_ID,
     secret: process.env.SMTP_OAUTH_CLIENT_SECRET,
+    secretExpiresOn: process.env.SMTP_OAUTH_SECRET_EXPIRES,
     refreshToken: process.env.SMTP_OAUTH_REFRESH_TOKEN,
     scope: process.env.SMTP_OAUTH_SCOPE,
   }
@@ -81,7 +82,7 @@ export function smtpTransport(url: string, settings = channelSettings.parse({}))
     createTransport({
       url,
       auth: smtpAuth(settings),
-      requireTLS: requiresTls(settings),
+      requireTLS: requiresTls({ ...settings, url }),
       proxy: settings.proxy || undefined,
       tls: trustOf(settings),
       pool: true,

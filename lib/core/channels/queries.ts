@@ -11,7 +11,7 @@ import { mailIsSetUp, mailOfEnvironment } from "@/lib/platform/mail"
 import { readOncePerPage } from "@/lib/platform/read-once"
 import { unseal } from "@/lib/platform/sealed"
 import { offeredChannels, routeOf, shownProxy } from "./rules"
-import { mailWarnings } from "./rules/mail"
+import { lacksSender } from "./rules/mail"
 import type { OpenChannels } from "./schema"
 import { channelOrder } from "./schema"
 export const SEALED_AS = "channel-settings"
@@ -96,7 +96,7 @@ export async function channelsFor(actor: Actor) {
     return {
       ...channel,
       works: inUse !== undefined,
-      warnings: inUse ? mailWarnings(channel.kind, inUse) : [],
+      lacksSender: inUse !== undefined && lacksSender(channel.kind, inUse),
       hasSecret: settings.secret !== "",
       hasRefreshToken: settings.refreshToken !== "",
       settings: { ...settings, secret: "", refreshToken: "", proxy: shownProxy(settings.proxy) },

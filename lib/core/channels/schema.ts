@@ -5,7 +5,7 @@ import { CHANNEL_KINDS, channelSettings, PERSONAL_CHANNELS, TEMPLATE_KINDS } fro
 /** An empty secret or refresh token keeps the one that is stored. */
 export const saveChannelInput = channelSettings.omit({ encryption: true }).extend({
   kind: z.enum(CHANNEL_KINDS),
-  /** A mail server's password or token may be sent without TLS. */
+  /** Mail, and the password or token, may be sent without TLS. */
   allowPlain: z.boolean().default(false),
 })
 export const testChannelInput = z.object({

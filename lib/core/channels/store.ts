@@ -19,6 +19,7 @@ import { openChannel } from "@/lib/platform/channels/open"
 import type { Mail } from "@/lib/platform/channels/sender"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
+import { isDemo } from "@/lib/platform/demo-mailbox"
 import { reasonOf } from "@/lib/platform/log"
 import { messageIdFor } from "@/lib/platform/mail"
 import { wordsFor } from "@/lib/platform/messages"
@@ -63,13 +64,14 @@ export const saveChannel = (actor: Actor, { kind, allowPlain, ...asked }: z.outp
 
 /**
  * Sends one message at once, or signs in to the mailbox. Success ends the channel's pause.
- * Refusals: not_allowed, channel_off, channel_failed with the reason as `failureWords` takes it.
+ * Refusals: not_allowed, demo_sends_nothing, channel_off, channel_failed with the reason as `failureWords` takes it.
  */
 export async function testChannel(
   actor: Actor,
   { kind, to, templateOf }: z.output<typeof testChannelInput>,
 ): Promise<Outcome<null>> {
   if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
+  if (isDemo()) return refuse({ code: "demo_sends_nothing" })
   const settings = (await openChannels()).get(kind)
   if (!settings) return refuse({ code: "channel_off" })
   await writeAudit(db(), actor, { action: "channel.send", subject: { kind: "channel", id: kind, title: kind } })

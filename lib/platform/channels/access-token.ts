@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto"
 import { z } from "zod"
 import type { ChannelSettings, FailureCause } from "@/lib/kernel/channels"
-import { tokenAddress, tokenForm } from "@/lib/kernel/mail-sign-in"
+import { needsTlsTo, tokenAddress, tokenForm } from "@/lib/kernel/mail-sign-in"
 import { outgoingAddress } from "@/lib/kernel/outgoing-address"
 import { Recent } from "@/lib/kernel/recent"
 import { judgedLookup } from "../call-out"
@@ -53,6 +53,8 @@ function blameTokenServer(error: unknown): never {
 async function requestToken(settings: ChannelSettings): Promise<Token> {
   const address = outgoingAddress(tokenAddress(settings))
   if (!address.ok) throw new NotSent(channelWaits(10, "token_server"), address.refusal.code)
+  if (address.value.startsWith("http:") && needsTlsTo(address.value, settings))
+    throw new NotSent(signInRefused("no_tls"), new URL(address.value).origin)
   const client = vendorClient(settings, judgedLookup)
   const askedAt = clock.now().getTime()
   const answer = await client

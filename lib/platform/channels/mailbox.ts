@@ -2,6 +2,7 @@ import type { ImapFlow } from "imapflow"
 import { type ChannelSettings, type FailureCause, reasonText } from "@/lib/kernel/channels"
 import { requiresTls, usesOAuth } from "@/lib/kernel/mail-sign-in"
 import { runAside } from "../aside"
+import { isDemo } from "../demo-mailbox"
 import { reasonOf } from "../log"
 import { accessToken, forgetAccessToken } from "./access-token"
 import { type IncomingMail, readIncoming } from "./incoming"
@@ -56,12 +57,13 @@ async function imapClient(settings: ChannelSettings): Promise<ImapFlow> {
 
 /**
  * Hands the unread mails of a mailbox to `take`, oldest first, and marks each as read afterwards. One that was not taken is also
- * flagged, for people to look at. Without `take` it only signs in. Throws when the server cannot be used.
+ * flagged, for people to look at. Without `take` it only signs in. Throws when the server cannot be used. A demo opens no mailbox.
  */
 export async function readMailbox(
   settings: ChannelSettings,
   take?: (mail: IncomingMail) => Promise<boolean>,
 ): Promise<void> {
+  if (isDemo()) return
   let client: ImapFlow | undefined
   try {
     client = await imapClient(settings)

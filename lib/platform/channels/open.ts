@@ -3,7 +3,7 @@ import path from "node:path"
 import type { ChannelSettings, SendingChannel } from "@/lib/kernel/channels"
 import { pick } from "@/lib/kernel/pick"
 import { clock } from "../clock"
-import { demoTransport, isDemoMailbox } from "../demo-mailbox"
+import { demoTransport, isDemo } from "../demo-mailbox"
 import { smtpTransport } from "../mail"
 import { derivedKey } from "../secret"
 import { appTransport } from "./apps"
@@ -32,11 +32,11 @@ export function openChannel(
   settings: ChannelSettings,
   now: () => Date = clock.now,
 ): MailTransport {
+  if (isDemo()) return demoTransport()
   if (kind === "sms") return smsTransport(settings)
   if (kind === "robot") return robotTransport(settings)
   if (kind === "folder") return folderTransport(settings)
   if (kind !== "mail") return appTransport(kind, settings, now)
-  if (isDemoMailbox(settings.url)) return demoTransport()
   return smtpTransport(settings.url, settings)
 }
 

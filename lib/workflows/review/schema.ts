@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import type { OverLimit } from "@/lib/core/notices/queries/daily-limit"
 import type { SendingChannel } from "@/lib/kernel/channels"
 import type { Consequences } from "@/lib/kernel/editing"
 import { proposeInput, publishDraftInput } from "@/lib/session/itineraries/schema"
@@ -85,6 +86,7 @@ export type MessageText = {
 
 export type Messages = {
   readonly channels: readonly { readonly channel: SendingChannel; readonly count: number }[]
+  readonly overLimit: readonly OverLimit[]
   /** What the SMS cost in yuan, and at `most` if all other channels fail. */
   readonly sms: { readonly segments: number; readonly yuan: string; readonly most: string }
   readonly people: number

@@ -1,5 +1,5 @@
 import type { ChannelKind, ChannelSettings } from "@/lib/kernel/channels"
-import { presetServer, requiresTls, signsIn, tokenAddress, usesOAuth } from "@/lib/kernel/mail-sign-in"
+import { optsOutOfTls, presetServer, requiresTls, tokenAddress, usesOAuth } from "@/lib/kernel/mail-sign-in"
 import { outgoingAddress } from "@/lib/kernel/outgoing-address"
 
 export const isEmailKind = (kind: ChannelKind): kind is "mail" | "mailbox" => kind === "mail" || kind === "mailbox"
@@ -7,13 +7,6 @@ export const isEmailKind = (kind: ChannelKind): kind is "mail" | "mailbox" => ki
 /** Other mail servers refuse a sender at localhost, or take its mail for spam. */
 const isRealSender = (sender: string): boolean =>
   /[^\s<@]@[^\s<>@]+>?$/.test(sender) && !/@localhost(?:\.localdomain)?>?$/i.test(sender)
-
-const optionIn = (url: string, name: string): string | null =>
-  URL.canParse(url) ? new URL(url).searchParams.get(name) : null
-
-/** Whether an option in the address asks nodemailer to do without TLS. */
-const optsOutOfTls = (url: string): boolean =>
-  optionIn(url, "ignoreTLS") === "true" || ![null, "true"].includes(optionIn(url, "requireTLS"))
 
 /** Adds what the chosen provider implies: its server, and its mailbox as the sender. */
 export function withPreset(kind: ChannelKind, settings: ChannelSettings): ChannelSettings {
@@ -41,17 +34,6 @@ export function signInNeeds(kind: "mail" | "mailbox", settings: ChannelSettings)
   }
 }
 
-export type MailWarning = "plain" | "sender"
-
-/** What the form would refuse or ask about, in settings that did not come through it: earlier ones, and the environment's. */
-export function mailWarnings(kind: ChannelKind, settings: ChannelSettings): MailWarning[] {
-  if (!isEmailKind(kind)) return []
-  const { url, encryption, sign } = settings
-  const serverHasTls = /^(?:smtp|imap)s:/i.test(url) || (kind === "mail" && optionIn(url, "requireTLS") === "true")
-  const isPlain =
-    encryption === "" && signsIn(settings) && (!serverHasTls || tokenAddress(settings).startsWith("http:"))
-  return [
-    ...(isPlain ? ["plain" as const] : []),
-    ...(kind === "mail" && !isRealSender(sign) ? ["sender" as const] : []),
-  ]
-}
+/** Whether mail has a sender that the form would refuse. The environment's settings do not come through the form. */
+export const lacksSender = (kind: ChannelKind, { sign }: ChannelSettings): boolean =>
+  kind === "mail" && !isRealSender(sign)

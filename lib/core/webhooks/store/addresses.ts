@@ -8,6 +8,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { outgoingAddress } from "@/lib/kernel/outgoing-address"
 import { isSame } from "@/lib/kernel/same"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { isDemo } from "@/lib/platform/demo-mailbox"
 import { newId } from "@/lib/platform/new-id"
 import { seal } from "@/lib/platform/sealed"
 import { SEALED_AS, secretOf } from "../queries"
@@ -119,10 +120,11 @@ export const removeWebhook = (actor: Actor, { webhookId }: z.output<typeof webho
 /** What an administrator sends by hand leaves at once. */
 const endPause = (tx: Tx, id: string) => tx.webhook.update({ where: { id }, data: { pausedUntil: null } })
 
-/** Sends `webhook.test` to one address, unless a test has not been tried yet. Refuses webhook_off. */
+/** Sends `webhook.test` to one address, unless a test has not been tried yet. Refusals: webhook_off, demo_sends_nothing. */
 export const testWebhook = (actor: Actor, { webhookId }: z.output<typeof webhookInput>, now: Date) =>
   withWebhook<null>(actor, webhookId, async (tx, hook) => {
     if (hook.disabledAt) return refuse({ code: "webhook_off" })
+    if (isDemo()) return refuse({ code: "demo_sends_nothing" })
     await endPause(tx, webhookId)
     const test = { webhookId, kind: "webhook.test" }
     if ((await tx.webhookDelivery.count({ where: { ...test, triedAt: null } })) > 0) return accept(null)

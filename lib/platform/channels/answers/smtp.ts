@@ -64,7 +64,8 @@ const BAD_DESTINATION = /^5\d\d[ -]+#?5\.1\.(?:[1236]|10)\b/
 function verdictOfStep(command: string, isFinal: boolean): Verdict {
   if (isFinal && command.startsWith("AUTH"))
     return signInRefused(command === "AUTH XOAUTH2" ? "token_refused" : "password_refused")
-  if (isFinal && command === "STARTTLS") return signInRefused("no_tls")
+  // A server that refuses EHLO has no extensions. It is tried with HELO unless TLS is required.
+  if (command === "STARTTLS" || (isFinal && command === "EHLO")) return signInRefused("no_tls")
   return isFinal && command === "MAIL FROM" ? PERMISSION : channelWaits(1)
 }
 

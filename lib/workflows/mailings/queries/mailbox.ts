@@ -8,12 +8,12 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { storable } from "@/lib/kernel/storable"
 import { db } from "@/lib/platform/db"
-import { isDemoMailbox, RECEIVED_BY_DEMO } from "@/lib/platform/demo-mailbox"
+import { isDemo, RECEIVED_BY_DEMO } from "@/lib/platform/demo-mailbox"
 import type { ShownMail } from "../schema"
 import { loadMailShower } from "./shown"
 
 const PAGE_SIZE = 12
-const RECEIVED = Prisma.sql`FROM "OutboxMessage" WHERE starts_with("providerId", ${RECEIVED_BY_DEMO}) AND "sentAt" IS NOT NULL`
+const RECEIVED = Prisma.sql`FROM "OutboxMessage" WHERE starts_with("providerId", ${RECEIVED_BY_DEMO}) AND channel = 'mail' AND "sentAt" IS NOT NULL`
 /** Mails to people who are not yet on the list, such as registrants, name their event only for its branding. */
 const EVENT_ID = Prisma.sql`coalesce(payload->>'brandingOf', payload->>'eventId')`
 
@@ -44,7 +44,7 @@ export async function mailboxFor(
   actor: Actor,
   asked: { search: string; page: number; mail: string },
 ): Promise<Mailbox | null> {
-  if (!isDemoMailbox()) return null
+  if (!isDemo()) return null
   const readable = Prisma.sql`${RECEIVED} AND ${EVENT_ID} = ANY(${await loadOpenEventIds(actor)})`
   const found = Prisma.sql`${readable}
     AND position(lower(${storable(asked.search)}) IN lower(concat_ws(' ', payload->>'name', payload->>'to', payload->>'subject'))) > 0`

@@ -34,7 +34,10 @@ async function withMails(tx: Tx, texts: readonly Text[]): Promise<MessageText[]>
 /** The messages with these keys, as their readers get them. `name`: only the texts for people so called. Callers check permissions. */
 export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now: Date): Promise<Messages> {
   const open = [...(await openChannels(tx)).keys()]
-  const { rows, channels, sms } = await loadShownMessages(tx, { dedupeKey: { in: keys.outbox }, channel: { in: open } })
+  const { rows, channels, overLimit, sms } = await loadShownMessages(tx, {
+    dedupeKey: { in: keys.outbox },
+    channel: { in: open },
+  })
   const waiting = await handMessages(tx, Prisma.sql`m.key = ANY(${keys.byHand}) AND ${stillWaits(now)}`, now)
   const isWanted = (reader: { name: string }): boolean => reader.name.toLowerCase().includes(name.toLowerCase())
   const wanted = waiting.filter(isWanted)
@@ -63,6 +66,7 @@ export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now:
   const readers = rows.filter(({ channel }) => channel !== "robot").map((row) => row.pageOf || row.name)
   return {
     channels,
+    overLimit,
     sms,
     people: new Set([...readers, ...byHand.keys()]).size,
     byHand: byHand.size,

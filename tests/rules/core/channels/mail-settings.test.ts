@@ -1,9 +1,10 @@
 import { expect, it } from "vitest"
 import { faultySetting, isSameWay } from "@/lib/core/channels/rules"
 import { arrangeChannels } from "@/lib/core/channels/rules/arrange"
-import { mailWarnings, withPreset } from "@/lib/core/channels/rules/mail"
+import { withPreset } from "@/lib/core/channels/rules/mail"
+import { limitsOf } from "@/lib/kernel/channel-limits"
 import { CHANNEL_KINDS, type ChannelSettings, channelSettings } from "@/lib/kernel/channels"
-import { tokenAddress, tokenForm } from "@/lib/kernel/mail-sign-in"
+import { requiresTls, tokenAddress, tokenForm } from "@/lib/kernel/mail-sign-in"
 import { readEnv } from "@/lib/platform/env"
 
 const CLIENT = { account: "events@example.org", clientId: "app", secret: "s", encryption: "required" }
@@ -75,12 +76,30 @@ it("another tenant is another token address", () => {
 })
 
 it.each([
-  ["smtp://user:password@mail.example.org", ["plain"]],
-  ["smtp://user:password@mail.example.org?requireTLS=true", []],
-  ["smtps://user:password@mail.example.org", []],
-  ["smtp://mail.example.org", []],
-])("the address %s warns of %o", (url, warnings) => {
-  expect(mailWarnings("mail", settingsOf({ url, sign: "events@example.org" }))).toEqual(warnings)
+  [{ url: "smtp://user:password@mail.example.org" }, true],
+  [{ url: "smtp://10.0.0.2" }, true],
+  [{ url: "smtp://127.0.0.1.example.org" }, true],
+  [{ url: "imap://mail.example.org?requireTLS=false" }, true],
+  [{ url: "smtp://localhost", proxy: "http://10.0.0.3:3128" }, true],
+  [{ url: "smtp://mail.example.org?requireTLS=false" }, false],
+  [{ url: "smtp://mail.example.org", encryption: "waived" }, false],
+  [{ url: "smtp://user:password@localhost:25" }, false],
+  [{ url: "smtp://[::1]" }, false],
+])("%o requires TLS: %s", (given, isRequired) => {
+  expect(requiresTls(settingsOf(given))).toBe(isRequired)
+})
+
+it.each([
+  [GOOGLE, 2000],
+  [{ ...GOOGLE, account: "office@Gmail.com" }, 500],
+  [{ ...GOOGLE, perDay: 500 }, 500],
+  [{ url: "smtp://office%40gmail.com:password@smtp.gmail.com:587" }, 500],
+  [{ url: "smtps://events%40example.org:password@smtp.gmail.com" }, 2000],
+  [{ url: "smtps://smtp.gmail.com", account: "office" }, 500],
+  [MICROSOFT, 10_000],
+  [PASSWORD, Infinity],
+])("%o may send %d mails a day", (given, perDay) => {
+  expect(limitsOf("mail", settingsOf(given)).perDay).toBe(perDay)
 })
 
 it("a token address in the environment needs its client and a user", () => {

@@ -1,7 +1,10 @@
 import { enqueue } from "@/lib/core/notices/store/outbox"
+import { registerWebhook } from "@/lib/core/webhooks/store/addresses"
+import type { Actor } from "@/lib/kernel/actor"
 import type { SendingChannel } from "@/lib/kernel/channels"
 import { db } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { minute } from "./sending"
 
 // Messages without an event behind them, for tests of what channels do. Such tests share one database.
@@ -9,7 +12,7 @@ import { minute } from "./sending"
 export const phoneOf = (nth: number): string => String(13800000000 + nth)
 export const firstPeople = (count: number): number[] => [...Array(count).keys()]
 
-type How = { fallback?: SendingChannel[]; urgentBy?: string; at?: number; title?: string }
+type How = { fallback?: SendingChannel[]; urgentBy?: string; at?: number; title?: string; round?: string }
 
 /** One message to each of these people, due at minute `at`. */
 export const queue = (channel: SendingChannel, people: readonly number[], how: How = {}): Promise<number> => {
@@ -53,4 +56,11 @@ export async function tally(channel: SendingChannel): Promise<Record<string, num
 export async function downFor(kind: string): Promise<string | null> {
   const row = await db().channel.findUnique({ where: { kind } })
   return row?.downSince ? row.lastError : null
+}
+
+/** A webhook at `url` with one delivery that is due at minute 0. Returns the delivery's id. */
+export async function queueWebhook(admin: Actor, url: string): Promise<string> {
+  const { id: webhookId } = accepted(await registerWebhook(admin, { url, name: "", kinds: [] }, minute(0)))
+  const data = { id: newId(), webhookId, kind: "webhook.test", data: {}, createdAt: minute(0), nextTryAt: minute(0) }
+  return (await db().webhookDelivery.create({ data })).id
 }

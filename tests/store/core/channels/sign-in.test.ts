@@ -194,26 +194,25 @@ describe("servers without TLS", () => {
     accepted(await saveChannel(admin, { ...allowed, on: false, secret: "" }))
     expect(await shown(admin, kind), "a password stored for TLS is not handed on").toMatchObject({ hasSecret: false })
     accepted(await saveChannel(admin, allowed))
-    expect([await tested(admin, kind), (await shown(admin, kind))?.warnings]).toEqual(["", []])
+    expect(await tested(admin, kind)).toBe("")
   })
 
-  it.each(["mail", "mailbox"] as const)("still serve a %s of an earlier release, with a warning", async (kind) => {
+  it.each(["mail", "mailbox"] as const)("on this machine serve a %s of an earlier release", async (kind) => {
     const sealed = seal(JSON.stringify((await plainServers())[kind]), SEALED_AS)
     await db().channel.create({ data: { kind, sealed } })
     const admin = await switchOn()
-    expect([await tested(admin, kind), (await shown(admin, kind))?.warnings]).toEqual(["", ["plain"]])
+    expect(await tested(admin, kind)).toBe("")
   })
 
-  it("still serve the environment without a sender, with warnings", async () => {
+  it("on this machine serve the environment, with a warning if it has no sender", async () => {
     const { mail, signIns } = await plainServers()
     onTestFinished(() => void vi.unstubAllEnvs())
     vi.stubEnv("SMTP_URL", mail.url.replace("//", "//huiwu:open-sesame@"))
     vi.stubEnv("MAIL_FROM", "")
     const admin = await switchOn()
     expect([await tested(admin, "mail"), signIns()]).toEqual(["", 1])
-    expect((await shown(admin, "mail"))?.warnings).toEqual(["plain", "sender"])
+    expect((await shown(admin, "mail"))?.lacksSender).toBe(true)
     expect(checkMailEnvironment().map(({ ok, en }) => [ok, /SMTP_URL|MAIL_FROM/.exec(en)?.[0]])).toEqual([
-      ["warning", "SMTP_URL"],
       ["warning", "MAIL_FROM"],
     ])
   })

@@ -9,7 +9,7 @@ import { saveNoticeSettings } from "@/lib/core/notices/store/rounds"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import { openChannel } from "@/lib/platform/channels/open"
 import { db } from "@/lib/platform/db"
-import { DEMO_SETTINGS, isDemoMailbox } from "@/lib/platform/demo-mailbox"
+import { DEMO_SETTINGS, isDemo } from "@/lib/platform/demo-mailbox"
 import { mailOfEnvironment } from "@/lib/platform/mail"
 import { composed } from "@/lib/platform/mail-message"
 import { mailboxFor } from "@/lib/workflows/mailings/queries/mailbox"
@@ -175,5 +175,5 @@ test("the demo's mailbox needs both of its settings, and shows links only to tho
   const clerk = await makeUser("clerk", "CLERK", { eventId: forum.eventId })
   expect(await mailboxFor(clerk, { ...asked, mail: opened.id })).toMatchObject({ mails: [], opened: null })
   vi.stubEnv("HUIWU_DEMO", "")
-  expect(isDemoMailbox()).toBe(false)
+  expect(isDemo()).toBe(false)
 })

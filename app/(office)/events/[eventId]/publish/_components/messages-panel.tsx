@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type ReactElement, type ReactNode, useState } from "react"
+import { OverLimitNotes } from "@/components/core/notices/over-limit"
 import { SelectField, TextField } from "@/components/ui/field"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
@@ -116,6 +117,7 @@ export function MessagesPanel({ messages, instead, name, onName, actions, childr
                 </p>
               ) : null}
             </div>
+            <OverLimitNotes limits={messages.overLimit} />
             <Texts messages={messages} name={name} onName={onName} />
           </>
         ) : (

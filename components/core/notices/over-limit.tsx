@@ -1,0 +1,13 @@
+import { useTranslations } from "next-intl"
+import { Callout } from "@/components/ui/panel"
+import type { OverLimit } from "@/lib/core/notices/queries/daily-limit"
+
+/** Says before a round is sent how many of its messages have to wait for a daily limit. */
+export function OverLimitNotes({ limits }: { limits: readonly OverLimit[] }) {
+  const t = useTranslations("channels")
+  return limits.map(({ channel, perDay, count }) => (
+    <Callout key={channel} tone="amber" title={t("dailyLimit.over", { channel: t(`kinds.${channel}`), perDay, count })}>
+      {t("dailyLimit.rest")}
+    </Callout>
+  ))
+}
