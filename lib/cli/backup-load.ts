@@ -29,6 +29,8 @@ type How = {
   readonly compare?: boolean
   /** Runs before the data of a database is replaced. When it throws, nothing is changed. */
   readonly beforeReplacing?: () => Promise<void>
+  /** The same for an empty database too, and last of all. */
+  readonly beforeWriting?: (header: Header) => Promise<void>
 }
 
 /**
@@ -49,6 +51,7 @@ export async function loadBackup(databaseUrl: string, from: BackupFile, how: How
       )
     }
     if (!empty) await how.beforeReplacing?.()
+    await how.beforeWriting?.(header)
     // Tables of an older schema must be created first, outside the transaction.
     if (older) await client.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
   })

@@ -53,10 +53,11 @@ async function isDue(client: Client, now: Date, zone: Zone): Promise<boolean> {
   return rowCount === 0
 }
 
-/** Removes what is not kept any longer, and what killed back-ups left behind. */
-async function tidy(folder: string, keep: Keep): Promise<void> {
+/** Removes what is not kept any longer, and what killed back-ups left behind. `own`: the only backups that may go, if not all. */
+export async function tidy(folder: string, keep: Keep, own?: ReadonlySet<string>): Promise<void> {
   const names = await readdir(folder)
-  for (const name of superfluous(names, keep)) await rm(path.join(folder, name), { force: true })
+  const backups = own ? names.filter((name) => own.has(name)) : names
+  for (const name of superfluous(backups, keep)) await rm(path.join(folder, name), { force: true })
   for (const name of names.filter((file) => file.startsWith(".huiwu-backup-"))) {
     const { mtimeMs } = await stat(path.join(folder, name))
     if (mtimeMs < Date.now() - 24 * HOUR) await rm(path.join(folder, name), { recursive: true, force: true })

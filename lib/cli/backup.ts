@@ -3,8 +3,10 @@ import path from "node:path"
 import { writeBackup } from "@/lib/platform/backup/write"
 import { clock } from "@/lib/platform/clock"
 import { productVersion } from "@/lib/platform/health"
+import { reasonOf } from "@/lib/platform/log"
 import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
+import { recordIfElsewhere, reportCopy } from "./backup-elsewhere"
 import { backupKey, keyAdvice, keyPlace } from "./backup-key"
 import { backupToOpen, noteSealedBackup } from "./backup-unsealed"
 import { tryRestore } from "./backup-verify"
@@ -29,6 +31,9 @@ async function verify(asked: Options, file: string): Promise<number> {
 export async function run(argv: string[]): Promise<number> {
   const asked = options(argv)
   const [file, second] = asked.rest
+  if (asked.copiedTo !== undefined && file)
+    throw new UsageError("--copied-to 不能与文件名同时使用。", "--copied-to takes no file beside it.")
+  if (asked.copiedTo !== undefined) return reportCopy(asked.data, asked.copiedTo)
   if (!file || (file === "verify" && !second))
     throw new UsageError(
       "请指定备份文件：huiwu backup FILE",
@@ -55,6 +60,12 @@ export async function run(argv: string[]): Promise<number> {
       )
     })
     if (about.key !== null) noteSealedBackup(asked.data)
+    // The backup is good, also where the database or the folder takes nothing more.
+    await recordIfElsewhere(database.url, to, asked.data, about.madeAt).catch((error: unknown) =>
+      console.error(
+        bilingual("注意：未能记录本次备份", `Warning: this backup could not be recorded: ${reasonOf(error)}`, " "),
+      ),
+    )
     const rows = rowsIn(tables)
     const kb = Math.ceil(statSync(to).size / 1024)
     console.log(

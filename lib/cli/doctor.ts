@@ -12,9 +12,11 @@ import { keyFingerprint, keyPlace } from "./backup-key"
 import { isBuilt, isGenerated } from "./build"
 import { type OpenDatabase, onDatabase, visitDatabase } from "./database"
 import { accounts } from "./doctor/accounts"
+import { checkBackupCopy } from "./doctor/backup-copy"
 import { checkChannels, checkMailEnvironment } from "./doctor/channels"
 import { bad, type Finding, failure, fine, note, warning } from "./doctor/finding"
 import { checkNodeVersion } from "./doctor/node-version"
+import { checkPictures } from "./doctor/pictures"
 import { checkPrinting } from "./doctor/printing"
 import { signIn } from "./doctor/sign-in"
 import { checkTimes } from "./doctor/times"
@@ -169,14 +171,26 @@ async function database({ url, programUrl, embedded, which }: OpenDatabase, aske
       client,
       `SELECT count(*) AS n FROM "OutboxMessage" WHERE "failedAt" IS NOT NULL AND fallback = '{}' AND "lastError" IS DISTINCT FROM 'stopped'`,
     )
-    findings.push(
-      late === 0
-        ? fine("发件箱没有积压", "no backlog in the outbox")
-        : bad(`发件箱积压 ${late} 封超过一小时`, `${late} messages wait for more than an hour: look at SMTP_URL`),
-    )
+    if ((await count(client, `SELECT count(*) AS n FROM "RestoreHold"`)) > 0)
+      findings.push(
+        warning(
+          "恢复备份后已暂停发送消息，请执行 huiwu outbox 查看并处理",
+          "nothing is sent since a restore: look and decide with huiwu outbox",
+        ),
+      )
+    else
+      findings.push(
+        late === 0
+          ? fine("发件箱没有积压", "no backlog in the outbox")
+          : bad(`发件箱积压 ${late} 封超过一小时`, `${late} messages wait for more than an hour: look at SMTP_URL`),
+      )
     findings.push(...(await checkChannels(client)), ...checkMailEnvironment())
     if (failures > 0) findings.push(note(`${failures} 封邮件发送失败`, `${failures} messages were given up`))
-    findings.push(await backups(client), ...(await keyOfBackups(asked, url)))
+    findings.push(
+      await backups(client),
+      await checkBackupCopy(url, asked.data, clock.now()),
+      ...(await keyOfBackups(asked, url)),
+    )
     findings.push(await accounts(client, hasSecret(asked.data) ? sessionSecret(asked.data) : null))
     findings.push(await signIn(asked, url, hasSecret(asked.data)))
     return findings
@@ -190,7 +204,7 @@ async function database({ url, programUrl, embedded, which }: OpenDatabase, aske
 /** Checks the installation and describes problems. Returns 0 when everything is fine, otherwise 1. */
 export async function run(argv: string[]): Promise<number> {
   const asked = options(argv)
-  const findings = [...machine(asked.data), ...(await checkPrinting())]
+  const findings = [...machine(asked.data), ...(await checkPrinting()), await checkPictures()]
   try {
     const visited = await visitDatabase(asked.data)
     findings.push(...(await database(visited, asked)))

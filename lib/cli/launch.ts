@@ -1,4 +1,5 @@
 import { once } from "node:events"
+import { existsSync } from "node:fs"
 import { migrate } from "@/lib/platform/migrate"
 import { bilingual } from "@/lib/platform/operator-language"
 import { grantToProgram } from "@/lib/platform/postgres/grants"
@@ -12,6 +13,7 @@ import { keepServing } from "./keep-serving"
 import { howToReach } from "./listen"
 import type { Options } from "./options"
 import { refuseShiftedTimes } from "./repair-times/detect"
+import { unfinishedRestore } from "./restore-known"
 import { answers, FIRST_START, portIsFree, publicAddress, ready, refuseBlockedPort, serve } from "./serve"
 import { markAsServed } from "./serving-lock"
 
@@ -55,6 +57,8 @@ export async function launch(input: Launch): Promise<number> {
       console.log(bilingual("数据库已建立", `Database created: ${applied.at(-1)}`, " "))
     else if (applied.length > 0) console.log(bilingual("数据库已升级", `Database upgraded: ${applied.join(", ")}`, " "))
     await refuseShiftedTimes(database.url)
+    if (existsSync(unfinishedRestore(input.data)))
+      await runApart("lib/cli/restore-finish", "finishRestore", [database.url, input.data])
     const prepared = await input.prepare?.(database.url, stopped.signal).catch((error: unknown) => {
       if (!stopped.signal.aborted) throw error
     })

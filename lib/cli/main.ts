@@ -98,6 +98,11 @@ export const commands: readonly Command[] = [
     run: async (argv) => (await import("./mail")).run(argv),
   },
   {
+    name: "outbox",
+    summary: ["恢复备份后，查看并处理待发消息", "after a restore, show the waiting messages and decide about them"],
+    run: async (argv) => (await import("./outbox")).run(argv),
+  },
+  {
     name: "reset-second-factor",
     summary: ["重置账号 NAME 的动态验证码", "reset the verification codes of the account NAME"],
     run: async (argv) => (await import("./account")).run("reset-second-factor", argv),

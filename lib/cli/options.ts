@@ -20,6 +20,8 @@ export type Options = {
   readonly plain: boolean
   /** For `doctor`: the operator confirms that a copy of the key of back-ups is kept elsewhere. */
   readonly keyKept: boolean
+  /** For `backup`: where the operator's own job has copied the automatic backups. */
+  readonly copiedTo: string | undefined
   /** Words that are no option. */
   readonly rest: readonly string[]
 }
@@ -43,6 +45,7 @@ function read(argv: string[]) {
         "no-copy": { type: "boolean", default: false },
         key: { type: "string" },
         plain: { type: "boolean", default: false },
+        "copied-to": { type: "string" },
         "key-kept": { type: "boolean", default: false },
       },
     })
@@ -98,6 +101,7 @@ export function options(argv: string[], fallback = "data"): Options {
     key: values.key,
     plain: values.plain,
     keyKept: values["key-kept"],
+    copiedTo: values["copied-to"],
     rest: positionals,
   }
 }

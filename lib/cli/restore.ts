@@ -1,7 +1,8 @@
-import { mkdirSync } from "node:fs"
+import { productRoot } from "@/lib/platform/root"
+import { existsSync, mkdirSync } from "node:fs"
 import path from "node:path"
 import { enumerated } from "@/lib/kernel/listed"
-import { verifyBackup } from "@/lib/platform/backup/file"
+import { type Header, verifyBackup } from "@/lib/platform/backup/file"
 import type { Key } from "@/lib/platform/backup/seal"
 import { writeBackup } from "@/lib/platform/backup/write"
 import { clock } from "@/lib/platform/clock"
@@ -14,11 +15,14 @@ import { backupFolder } from "./backup-keep"
 import { backupKey, keyAdvice } from "./backup-key"
 import { loadBackup } from "./backup-load"
 import { backupToOpen } from "./backup-unsealed"
+import { isBuilt } from "./build"
 import { openDatabase } from "./database"
 import { withUsableFactor } from "./doctor/accounts"
 import { warnOfMissingUrl } from "./external-mark"
 import { type Options, options, UsageError } from "./options"
 import { findShiftedTimes } from "./repair-times/detect"
+import { finishRestore } from "./restore-finish"
+import { noteRestore } from "./restore-known"
 import { hasSecret, sessionSecret } from "./secret"
 import { withoutServers } from "./serving-lock"
 
@@ -65,27 +69,12 @@ async function warnOfUnreadableFactors(data: string, databaseUrl: string): Promi
   )
 }
 
-/** The backup cannot know what was sent after it was made. */
-async function warnOfUnsentMessages(databaseUrl: string): Promise<void> {
-  const { rows } = await withClient(databaseUrl, (client) =>
-    client.query<{ count: number }>(
-      `SELECT count(*)::int FROM "OutboxMessage" WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused`,
-    ),
-  )
-  const count = rows[0]?.count
-  if (!count) return
-  console.log(
-    `\n${bilingual(
-      `注意：备份中有 ${count} 条消息尚未发出，程序启动后即发送，备份之后已发出的会再次发送。仅需试验备份的，请使用 huiwu backup verify。`,
-      `Warning: the backup holds unsent messages: ${count}. Huiwu sends them when it starts, including any that were sent after the backup was made. To test a backup without sending anything, use huiwu backup verify.`,
-    )}`,
-  )
-}
-
 async function restore(asked: Options, file: string, databaseUrl: string): Promise<void> {
   const from = await backupToOpen(asked, file, databaseUrl)
   const copy = (): Promise<void> => keepReplaced(asked, databaseUrl, from.key).catch(refuseWithoutCopy)
-  const how = { force: asked.force, beforeReplacing: asked.noCopy ? undefined : copy }
+  const beforeWriting = ({ madeAt }: Header): Promise<void> =>
+    noteRestore(databaseUrl, asked.data, from.file, new Date(madeAt))
+  const how = { force: asked.force, beforeReplacing: asked.noCopy ? undefined : copy, beforeWriting }
   const { tables, madeAt } = await loadBackup(databaseUrl, from, how)
   const rows = tables.reduce((sum, table) => sum + table.rows, 0)
   console.log(
@@ -94,6 +83,8 @@ async function restore(asked: Options, file: string, databaseUrl: string): Promi
       `Restored the backup of ${madeAt}: ${tables.length} tables, ${rows} rows.`,
     ),
   )
+  // A fresh clone has no database client yet, and leaves this to its first start.
+  if (isBuilt() || existsSync(path.join(productRoot(), "lib/generated"))) await finishRestore(databaseUrl, asked.data)
 }
 
 export async function run(argv: string[]): Promise<number> {
@@ -106,7 +97,6 @@ export async function run(argv: string[]): Promise<number> {
     const shifted = await findShiftedTimes(database.url)
     if (shifted) console.log(`\n${shifted.message}`)
     await warnOfUnreadableFactors(asked.data, database.url)
-    await warnOfUnsentMessages(database.url)
     warnOfMissingUrl(asked.data)
     return 0
   } finally {

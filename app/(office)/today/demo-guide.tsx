@@ -3,7 +3,6 @@ import type { ReactNode } from "react"
 import { Link } from "@/components/ui/link"
 import { Callout } from "@/components/ui/panel"
 import { isCongressOffice } from "@/lib/kernel/office-profile"
-import { isDemoMailbox } from "@/lib/platform/demo-mailbox"
 
 type Props = {
   /** Whether the reader may take the steps. Others are told as whom to sign in. */
@@ -41,7 +40,7 @@ export function DemoGuide({ organises, sessionId }: Props) {
               </li>
             ))}
             {isCongressOffice() ? <li className="py-0.5">{t("phone")}</li> : null}
-            {isDemoMailbox() ? <li className="py-0.5">{t.rich("mailbox", { link: linkTo("/mailbox") })}</li> : null}
+            <li className="py-0.5">{t.rich("mailbox", { link: linkTo("/mailbox") })}</li>
           </ol>
         ) : (
           t("otherAccount")

@@ -8,6 +8,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { getsDriverReports } from "@/lib/cars/car-accounts/queries/reports"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { mayEditOffice } from "@/lib/core/office/policy"
+import { backupCopyFor } from "@/lib/core/office/queries/backup-copy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { proposedAreas } from "@/lib/core/office/schema/areas"
 import { isOfficer } from "@/lib/kernel/actor"
@@ -15,6 +16,7 @@ import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { dayLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { isDemo } from "@/lib/platform/demo-mailbox"
 import { currentLocale } from "@/lib/platform/i18n"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { loadUnsentChanges } from "@/lib/workflows/by-hand/queries/unsent-changes"
@@ -25,6 +27,7 @@ import { firstSteps, hasPublished } from "@/lib/workflows/start/queries/office"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { lastEventWithStep } from "@/lib/workflows/undo/queries/list"
 import { chooseAreasAction } from "../(settings)/rooms/settings/actions"
+import { BackupCopyReminder } from "../backup-copy"
 import { BackupKeyReminder } from "../backup-key-reminder"
 import { StepButtons } from "../history/step-buttons"
 import { FirstStepsPanel } from "./_set-up/first-steps"
@@ -49,7 +52,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   ])
   if (isOfficer(actor.role)) redirect(officerHome(actor))
   const now = clock.now()
-  const [found, items, steps, settings, decidedIn, getsReports, untold, unsent] = await Promise.all([
+  const [found, items, steps, settings, decidedIn, getsReports, untold, unsent, copy] = await Promise.all([
     todayFor(actor, now, locale),
     waitingFor(actor, now, locale),
     firstSteps(actor, now, asked.guide !== undefined),
@@ -58,6 +61,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
     getsDriverReports(actor),
     untoldFor(actor, now),
     loadUnsentChanges(actor, now),
+    backupCopyFor(actor, now),
   ])
   const { zone, events, isEmpty } = found
   const mayCreate = mayCreateEvent(actor)
@@ -81,7 +85,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
       <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
         {steps ? (
           <div className="min-w-0 xl:flex-[4]">
-            <FirstStepsPanel steps={steps} />
+            <FirstStepsPanel steps={steps} copy={copy} />
           </div>
         ) : null}
         {asksForAreas ? (
@@ -112,7 +116,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           </>
         }
       />
-      {process.env.HUIWU_DEMO ? <DemoGuide organises={mayCreate} sessionId={next?.id} /> : null}
+      {isDemo() ? <DemoGuide organises={mayCreate} sessionId={next?.id} /> : null}
       {asked.guide === undefined ? null : setUp}
       <div className="flex flex-col gap-x-4 *:mb-4 xl:flex-row xl:items-start">
         <div className={`${column} xl:flex-[5]`}>
@@ -133,6 +137,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
       {isCongressOffice() ? null : begin}
       {asked.guide === undefined ? setUp : null}
       {isCongressOffice() ? begin : null}
+      <BackupCopyReminder copy={copy} />
       {mayEditOffice(actor) ? <BackupKeyReminder /> : null}
       <WeekStrip found={found} locale={locale} keepsDoors={keepsDoors} />
     </>

@@ -1,8 +1,13 @@
 import type { Client } from "pg"
+import { describeSecret } from "@/lib/core/channels/queries/secret-words"
 import { failureWords } from "@/lib/core/channels/rules"
-import { type MailWarning, mailWarnings } from "@/lib/core/channels/rules/mail"
+import { lacksSender } from "@/lib/core/channels/rules/mail"
+import { findExpiringSecrets } from "@/lib/core/channels/rules/secret-expiry"
 import { channelSettings, SENDING_CHANNELS, type SendingChannel } from "@/lib/kernel/channels"
 import type { Locale } from "@/lib/kernel/locale"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { dayOf } from "@/lib/kernel/zoned"
+import { clock } from "@/lib/platform/clock"
 import { mailIsSetUp, mailOfEnvironment } from "@/lib/platform/mail"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Finding, warning } from "./finding"
@@ -17,21 +22,24 @@ function describePause({ kind, lastError, count }: Paused, locale: Locale): stri
   })
 }
 
-const MAIL_ADVICE: Readonly<Record<MailWarning, readonly [zh: string, en: string]>> = {
-  plain: [
-    "邮件服务器的密码可能以明文传输。请在 SMTP_URL 中改用 smtps://，或在末尾添加 ?requireTLS=true。",
-    "The mail password may be sent unencrypted. In SMTP_URL, use smtps:// or add ?requireTLS=true.",
-  ],
-  sender: [
-    "未设置实际的发件邮箱，邮件可能被拒收。请在 MAIL_FROM 中填写本单位域名下的邮箱。",
-    "No real sender is set, so mail may be refused. Set MAIL_FROM to an address of your own domain.",
-  ],
-}
-
-/** Warnings about the mail server of the environment. Stored settings are sealed, and have theirs on the page. */
+/** Warnings about the mail server of the environment. Stored settings are sealed, and have theirs on Today and on their page. */
 export function checkMailEnvironment(): Finding[] {
   if (!mailIsSetUp()) return []
-  return mailWarnings("mail", channelSettings.parse(mailOfEnvironment())).map((name) => warning(...MAIL_ADVICE[name]))
+  const settings = channelSettings.parse(mailOfEnvironment())
+  const findings = findExpiringSecrets(new Map([["mail", settings]]), dayOf(clock.now(), officeZone())).map((secret) =>
+    warning(
+      `${describeSecret(secret, "zh-CN").sentence}（SMTP_OAUTH_SECRET_EXPIRES）`,
+      `${describeSecret(secret, "en").sentence} (SMTP_OAUTH_SECRET_EXPIRES)`,
+    ),
+  )
+  if (lacksSender("mail", settings))
+    findings.push(
+      warning(
+        "未设置实际的发件邮箱，邮件可能被拒收。请在 MAIL_FROM 中填写本单位域名下的邮箱。",
+        "No real sender is set, so mail may be refused. Set MAIL_FROM to an address of your own domain.",
+      ),
+    )
+  return findings
 }
 
 /** A warning for each channel that takes no messages. */

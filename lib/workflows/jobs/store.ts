@@ -3,6 +3,7 @@ import { areasOff } from "@/lib/core/office/queries/areas"
 import { isNounOff, NOUNS_OF_AREA } from "@/lib/core/office/schema/areas"
 import { clock } from "@/lib/platform/clock"
 import { repeat } from "@/lib/platform/repeat"
+import { asJob } from "@/lib/platform/running-job"
 import { JOBS } from "@/lib/workflows/nouns/answers/jobs"
 import { jobs as retention } from "@/lib/workflows/privacy/store/jobs"
 
@@ -23,5 +24,5 @@ export const allJobs = (): Job[] => [
 /** Starts it in this process. */
 export function startJobs(): void {
   for (const { name, everySeconds, run } of allJobs())
-    repeat(name, everySeconds * 1000, async () => void (await run(clock.now())))
+    repeat(name, everySeconds * 1000, () => asJob(async () => void (await run(clock.now()))))
 }

@@ -7,6 +7,7 @@ const SENDERS: Readonly<Record<string, readonly string[]>> = {
   "lib/core/guest-list/store/tell.ts": ["place"],
   "lib/core/leave/store/tell-decision.ts": ["decision"],
   "lib/core/notices/store/create.ts": ["notice"],
+  "lib/core/notices/store/remind-of-secrets.ts": ["account"],
   "lib/core/notices/store/remind.ts": ["reminder"],
   "lib/core/notices/store/tell-people.ts": [],
   "lib/core/notices/store/tell-persons.ts": [],

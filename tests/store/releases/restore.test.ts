@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterEach, beforeEach, expect, it, vi } from "vitest"
+import { loadBackup } from "@/lib/cli/backup-load"
 import { main } from "@/lib/cli/main"
 import { writeBackup } from "@/lib/platform/backup/write"
 import { makeDatabase } from "@/tests/support/clone"
@@ -42,15 +43,12 @@ it("takes a back-up of the release that could not seal with a warning, and keeps
   expect(await venues()).toEqual(["文化宫"])
 })
 
-it("says how many unsent messages a restored backup will send", async () => {
-  const file = path.join(data, "queued.huiwu")
-  await ask(
-    database.url,
-    `INSERT INTO "OutboxMessage" (id, channel, kind, "dedupeKey", payload, "sentAt")
-     VALUES ('a', 'mail', 'test', 'a', '{}', NULL), ('b', 'mail', 'test', 'b', '{}', now())`,
-  )
-  await huiwu("backup", file)
-  expect((await huiwu("restore", file, "--force")).out).toContain("unsent messages: 1.")
+it("holds the messages of an earlier release's backup, which an upgrade alone does not", async () => {
+  const holds = () => ask(database.url, 'SELECT FROM "RestoreHold"')
+  await loadBackup(database.url, { file: FIRST, key: null }, { force: true })
+  expect(await holds()).toHaveLength(0)
+  await huiwu("restore", FIRST, "--force", "--plain", "--no-copy")
+  expect(await holds()).toHaveLength(1)
 })
 
 it.each<[string, () => Promise<unknown>]>([

@@ -53,5 +53,7 @@ export const noticeInputs: Record<string, Trial> = {
   sendLetterAction: { input: letter, mayRefuse },
   tryLetterAction: { input: letter, mayRefuse },
   saveChannelAction: { input: { kind: "feishu", account: "app", secret: "secret" } },
+  resumeSendingAction: { input: { decision: "send" }, mayRefuse: ["nothing_held"] },
+  chooseBackupFolderAction: { input: { folder: "" } },
   testChannelAction: { input: { kind: "sms", to: "13900000000" }, mayRefuse: ["channel_off"] },
 }

@@ -7,6 +7,8 @@ import { refuse } from "@/lib/kernel/outcome"
 import { timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
+import { resumeInput } from "@/lib/workflows/restore/schema"
+import { resumeSending } from "@/lib/workflows/restore/store/resume"
 
 export const saveChannelAction = timedAction("channel.update", saveChannelInput, saveChannel, refresh)
 export const testChannelAction = timedAction(
@@ -20,3 +22,4 @@ export const testChannelAction = timedAction(
   },
   refresh,
 )
+export const resumeSendingAction = timedAction("office.resume_sending", resumeInput, resumeSending, refresh)

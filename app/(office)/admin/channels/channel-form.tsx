@@ -10,6 +10,7 @@ import type { ChannelKind, ChannelSettings } from "@/lib/kernel/channels"
 import { PERSONAL_CHANNELS, TEMPLATE_KINDS, USUAL_KEYWORD } from "@/lib/kernel/channels"
 import { baseUrl } from "@/lib/platform/base-url"
 import { reportToken } from "@/lib/platform/channels/open"
+import { DemoNote } from "../demo-note"
 import { saveChannelAction } from "./actions"
 import { SignInFields } from "./sign-in-fields"
 
@@ -87,6 +88,7 @@ export function ChannelForm({ channel }: { channel: ShownChannel }) {
       action={saveChannelAction}
       fixed={{ kind }}
     >
+      <DemoNote />
       <CheckField name="on" label={t("on")} defaultChecked={settings.on || !(hasSecret || settings.url)} />
       {kind === "sms" || kind === "robot" ? (
         <SelectField name="provider" label={t("fields.provider")} defaultValue={settings.provider}>

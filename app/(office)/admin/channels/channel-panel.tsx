@@ -17,7 +17,7 @@ import { ChannelForm } from "./channel-form"
 /** One channel with its state, its test and its settings. */
 export async function ChannelPanel({ channel }: { channel: ShownChannel }) {
   const [t, locale] = await Promise.all([getTranslations("channels"), currentLocale()])
-  const { kind, works, downSince, lastError, pausedUntil, unreadable, warnings, lookups, settings } = channel
+  const { kind, works, downSince, lastError, pausedUntil, unreadable, lacksSender, lookups, settings } = channel
   const ownTemplates = TEMPLATE_KINDS.filter((of) => settings.templates[of]?.template)
   return (
     <Panel
@@ -57,11 +57,11 @@ export async function ChannelPanel({ channel }: { channel: ShownChannel }) {
     >
       <p className="m-0 text-[14px]">{t(`about.${kind}`)}</p>
       {unreadable ? <Callout tone="seal" title={t("unreadable")} /> : null}
-      {warnings.map((warning) => (
-        <Callout key={warning} tone="amber" title={t(`warnings.${warning}`)}>
-          {t(`warningAdvice.${warning}`)}
+      {lacksSender ? (
+        <Callout tone="amber" title={t("noSender")}>
+          {t("noSenderAdvice")}
         </Callout>
-      ))}
+      ) : null}
       {downSince ? (
         <Callout tone="amber" title={t("down", { time: momentLabel(downSince, officeZone(), locale) })}>
           <p className="m-0 break-words">{failureWords(lastError, t)}</p>

@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
+import { DayField } from "@/components/ui/when-field"
 import type { ShownChannel } from "@/lib/core/channels/queries"
 import { SIGN_IN_FIELDS } from "@/lib/core/channels/schema"
 import { SIGN_IN_METHODS, type SignInMethod } from "@/lib/kernel/channels"
@@ -46,6 +47,15 @@ export function SignInFields({ kind, settings, hasSecret, hasRefreshToken }: Pro
           placeholder={name === "url" ? example : undefined}
         />
       ))}
+      {method === "microsoft" || method === "oauth" ? (
+        <DayField
+          name="secretExpiresOn"
+          label={t("expiry.field")}
+          hint={t("expiry.hint")}
+          required={method === "microsoft"}
+          defaultValue={settings.secretExpiresOn}
+        />
+      ) : null}
       {kind === "mail" ? (
         <TextField
           name="sign"

@@ -11,6 +11,7 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
+import { DemoNote } from "../demo-note"
 import { registerWebhookAction } from "./actions"
 import { LogTable } from "./log-table"
 import { WebhookFields } from "./webhook-fields"
@@ -46,10 +47,12 @@ export default async function WebhooksPage({ searchParams }: { searchParams: Pro
         lead={t("lead")}
         actions={
           <FormDialog wide tone="primary" label={t("add")} submit={t("save")} action={registerWebhookAction} fixed={{}}>
+            <DemoNote />
             <WebhookFields t={t} />
           </FormDialog>
         }
       />
+      <DemoNote />
       {all.some(({ waiting, disabledAt }) => waiting > 0 && !disabledAt) ? <KeepFresh seconds={4} /> : null}
       <div className="flex flex-col gap-4">
         {all.length === 0 ? (

@@ -7,10 +7,12 @@ import { TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { usualEventType } from "@/lib/core/events/rules/assembly"
+import type { BackupCopyState } from "@/lib/core/office/queries/backup-copy"
 import { listed } from "@/lib/kernel/listed"
 import { currentLocale } from "@/lib/platform/i18n"
 import type { FirstSteps } from "@/lib/workflows/start/queries/office"
 import { inviteByMailAction, inviteColleaguesAction } from "../../admin/accounts/actions"
+import { BackupCopySummary, BackupFolderDialog } from "../../backup-copy"
 import { confirmLeaderOrderAction } from "../../directory/rank/actions"
 import { endSetUpAction, nameOfficeAction } from "../actions"
 import { OfficeFiles } from "./office-files"
@@ -19,7 +21,7 @@ type StepProps = {
   mark: string
   done?: string
   title: string
-  summary: string
+  summary: ReactNode
   action?: ReactNode
   children?: ReactNode
 }
@@ -47,11 +49,12 @@ function Step({ mark, done, title, summary, action, children }: StepProps) {
 }
 
 /** The four steps that lead a new office from its first sign-in to working together. */
-export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
-  const [t, start, channels, locale] = await Promise.all([
+export async function FirstStepsPanel({ steps, copy }: { steps: FirstSteps; copy: BackupCopyState | null }) {
+  const [t, start, channels, office, locale] = await Promise.all([
     getTranslations("start.office"),
     getTranslations("start"),
     getTranslations("channels"),
+    getTranslations("office"),
     currentLocale(),
   ])
   const { name, people, units, rooms, bodies, order, colleagues, phones } = steps
@@ -140,6 +143,15 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
           summary={phones.address ? t("phones.on", { address: phones.address }) : t("phones.none")}
           action={link("/rooms/settings?topic=phones", t("phones.open"), t("phones.title"))}
         />
+        {copy && (copy.isMissing || copy.madeAt) ? (
+          <Step
+            mark="·"
+            done={doneIf(!copy.isMissing)}
+            title={office("backupCopy.step")}
+            summary={<BackupCopySummary copy={copy} />}
+            action={<BackupFolderDialog folder={copy.folder} />}
+          />
+        ) : null}
       </ol>
     </Panel>
   )

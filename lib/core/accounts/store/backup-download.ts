@@ -6,7 +6,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { Undone } from "@/lib/platform/aside/undone"
 import { type BackupStream, streamNewBackup } from "@/lib/platform/backup/stream"
-import { db } from "@/lib/platform/db"
+import { transaction } from "@/lib/platform/db"
 import { log, reasonOf } from "@/lib/platform/log"
 import type { Visitor } from "@/lib/platform/visitor"
 import { type BackupAccessRefusal, checkBackupAccess } from "../queries/backup-download"
@@ -59,7 +59,11 @@ export async function downloadBackup(
   const fileName = fileNameAt(now)
   try {
     const subject = { kind: "office", id: "backup", title: fileName }
-    await writeAudit(db(), actor, { action: "office.backup_download", subject, after: { count: made.value.rows } })
+    await transaction(async (tx) => {
+      await writeAudit(tx, actor, { action: "office.backup_download", subject, after: { count: made.value.rows } })
+      const where = { way: "download" }
+      await tx.backupCopy.upsert({ where, create: { ...where, place: "", madeAt: now }, update: { madeAt: now } })
+    })
   } catch (error) {
     await made.value.content.cancel()
     throw error

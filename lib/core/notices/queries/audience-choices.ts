@@ -11,7 +11,9 @@ import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime } from "@/lib/kernel/zoned"
+import { db } from "@/lib/platform/db"
 import { maySendNotices } from "../policy"
+import { type DailyLimit, loadDailyLimit } from "./daily-limit"
 
 export type AudienceChoices = {
   event: { id: string; title: string; zone: string }
@@ -19,6 +21,8 @@ export type AudienceChoices = {
   groups: { id: string; name: string; count: number }[]
   meetings: { id: string; title: string; when: string }[]
   people: Candidate[]
+  /** Set when a mail to everybody would exceed the daily limit. */
+  mailLimit: DailyLimit | null
 }
 
 /** The possible recipients of a notice. Null when the actor may not see the event or send notices in it. */
@@ -29,6 +33,7 @@ export async function audienceChoices(actor: Actor, eventId: string, locale: Loc
   const people = stillListed(await participantsOf(eventId))
   const groups = await groupsOf(eventId)
   const meetings = await meetingPlansOf(eventId)
+  const limit = await loadDailyLimit(db(), "mail")
   const countWhere = (fits: (person: (typeof people)[number]) => boolean): number => people.filter(fits).length
   return {
     event: { id, title, zone },
@@ -52,5 +57,6 @@ export async function audienceChoices(actor: Actor, eventId: string, locale: Loc
         when: meeting.from === null ? "" : dayAndTime(fromMinutes(meeting.from), zone, locale),
       })),
     people: searchablePeople(people),
+    mailLimit: limit && people.length > limit.left ? { ...limit, left: Math.max(0, limit.left) } : null,
   }
 }

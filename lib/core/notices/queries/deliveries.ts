@@ -18,6 +18,7 @@ import { noticeRound } from "../rules/mail-key"
 import { ownPageMark, withOwnPage } from "../rules/own-page"
 import { UNDO_SECONDS } from "../rules/retry"
 import { mailPayload } from "../schema"
+import { loadOverLimit } from "./daily-limit"
 export const DELIVERY_STATES = ["waiting", "accepted", "delivered", "read", "passed", "failed"] as const
 type State = (typeof DELIVERY_STATES)[number]
 
@@ -57,22 +58,24 @@ export async function loadShownMessages(tx: Tx, where: Prisma.OutboxMessageWhere
   const perhaps = segmentsOf(
     rows.filter(({ fallback, failedAt, sentAt }) => !failedAt && !sentAt && fallback.includes("sms")),
   )
+  const channels = Array.from(
+    groupedBy(rows, ({ channel }) => channel),
+    ([channel, own]) => ({ channel, count: own.length }),
+  )
   return {
     rows,
-    channels: Array.from(
-      groupedBy(rows, ({ channel }) => channel),
-      ([channel, own]) => ({ channel, count: own.length }),
-    ),
+    channels,
+    overLimit: await loadOverLimit(tx, channels),
     sms: { segments, yuan: (segments * price).toFixed(2), most: ((segments + perhaps) * price).toFixed(2) },
   }
 }
 
 /** What a round takes and costs, with five of its messages; `name`: only those to somebody. Callers check permissions. */
 export async function roundSummary(tx: Tx, round: string, name = "") {
-  const { rows, channels, sms } = await loadShownMessages(tx, { round })
+  const { rows, channels, overLimit, sms } = await loadShownMessages(tx, { round })
   const firsts = channels.flatMap(({ channel }) => rows.find((row) => row.channel === channel) ?? [])
   const examples = [...new Set([...firsts, ...rows])].filter((row) => row.name.includes(name)).slice(0, 5)
-  return { channels, sms, examples: examples.map((row) => pick(row, ["channel", "name", "text"])) }
+  return { channels, overLimit, sms, examples: examples.map((row) => pick(row, ["channel", "name", "text"])) }
 }
 export type RoundSummary = Awaited<ReturnType<typeof roundSummary>>
 

@@ -12,6 +12,10 @@ import { maySendNotices } from "../policy"
 /** A fault without a named cause, or a request to slow down, often passes by itself within so many minutes. */
 const GRACE_MINUTES = 5
 
+/** Whether a channel's fault is too new to trouble anybody with. */
+export const mayStillPass = (lastError: string, downSince: Date, now: Date): boolean =>
+  ["other", "too_fast"].includes(causeAndWords(lastError).cause) && downSince > subMinutes(now, GRACE_MINUTES)
+
 /** `counts`: the waiting messages by event. */
 type Failing = { kind: SendingChannel; downSince: Date; lastError: string; counts: Record<string, number> | null }
 
@@ -30,7 +34,7 @@ export const failingChannels: Waiting = async ({ actor, now, locale, events }) =
   const t = wordsFor(locale, "channels")
   return rows.flatMap(({ kind, downSince, lastError, counts }): WaitingItem[] => {
     const { cause } = causeAndWords(lastError)
-    if ((cause === "other" || cause === "too_fast") && downSince > subMinutes(now, GRACE_MINUTES)) return []
+    if (mayStillPass(lastError, downSince, now)) return []
     const item = (count: number) => ({
       code: "channel_failing",
       due: now,

@@ -7,7 +7,9 @@ import { dayAndTime, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { maySendNotices } from "../policy"
+import { channelUpkeep } from "./channel-upkeep"
 import { failingChannels } from "./failing-channels"
+import { heldAfterRestore } from "./held-after-restore"
 
 /** A notice period is listed from so many days before it runs out. */
 const DAYS_AHEAD = 7
@@ -49,4 +51,5 @@ const noticesDue: Waiting = async ({ actor, now, locale, events }) => {
   })
 }
 
-export const waiting: Waiting = async (input) => (await Promise.all([failingChannels(input), noticesDue(input)])).flat()
+export const waiting: Waiting = async (input) =>
+  (await Promise.all([heldAfterRestore(input), failingChannels(input), channelUpkeep(input), noticesDue(input)])).flat()

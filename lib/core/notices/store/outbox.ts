@@ -4,7 +4,9 @@ import { purgeLookups } from "@/lib/platform/channels/members"
 import { db, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { insertRows } from "@/lib/platform/row-sql"
+import { isInJob } from "@/lib/platform/running-job"
 import { UNDO_SECONDS } from "../rules/retry"
+import { MESSAGE_DIGEST } from "../rules/sent-before"
 import type { MailPayload } from "../schema"
 import { noteMessageKeys } from "./written-keys"
 
@@ -20,9 +22,13 @@ export type OutgoingMail = {
   nextTryAt?: Date
 }
 
+/** A change of somebody's schedule is left alone: the same words can be news again. */
+const unlessSentBeforeRestore = (now: Date): Prisma.Sql => Prisma.sql`WHERE payload->'derived' IS NOT NULL
+  OR NOT EXISTS (SELECT FROM "SentBeforeRestore" WHERE until > ${now} AND digest = ${Prisma.raw(MESSAGE_DIGEST)})`
+
 /**
  * Adds messages to the outbox in the caller's transaction, so they are sent only if the change is committed. Messages
- * with an existing `dedupeKey` are ignored. Returns the number of new messages.
+ * with an existing `dedupeKey` are ignored, and so are those that a job had already sent before a restore. Returns the number of new messages.
  */
 export async function enqueue(tx: Tx, messages: readonly OutgoingMail[], now: Date): Promise<number> {
   if (messages.length === 0) return 0
@@ -36,7 +42,8 @@ export async function enqueue(tx: Tx, messages: readonly OutgoingMail[], now: Da
       INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "urgentBy", "orderKey", channel, fallback, round, "nextTryAt", "createdAt")
       SELECT id, kind, "dedupeKey", payload, "urgentBy", "orderKey", coalesce(channel, 'mail'), coalesce(fallback, '{}'), coalesce(round, ''),
         coalesce("nextTryAt", ${now}), ${now}
-      FROM json_populate_recordset(NULL::"OutboxMessage", ${JSON.stringify(rows)}::json) ON CONFLICT DO NOTHING`
+      FROM json_populate_recordset(NULL::"OutboxMessage", ${JSON.stringify(rows)}::json)
+      ${isInJob() ? unlessSentBeforeRestore(now) : Prisma.empty} ON CONFLICT DO NOTHING`
 }
 
 /** The same for plain mails, as one part of a WITH statement (insertRows). */
@@ -58,6 +65,7 @@ const KEPT = { sent: 30, failed: 180 }
 export async function purgeOutbox(now: Date): Promise<number> {
   const before = (days: number) => ({ lt: new Date(now.getTime() - days * 86_400_000) })
   await purgeLookups(now)
+  await db().sentBeforeRestore.deleteMany({ where: { until: { lt: now } } })
   const old = [{ sentAt: before(KEPT.sent) }, { failedAt: before(KEPT.failed) }]
   return (await db().outboxMessage.deleteMany({ where: { OR: old } })).count
 }

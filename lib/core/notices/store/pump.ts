@@ -1,4 +1,5 @@
 import { openChannels } from "@/lib/core/channels/queries"
+import { isHeldAfterRestore } from "@/lib/core/office/queries/restore-hold"
 import { limitsOf } from "@/lib/kernel/channel-limits"
 import type { ChannelSettings, SendingChannel } from "@/lib/kernel/channels"
 import { SENDING_CHANNELS } from "@/lib/kernel/channels"
@@ -14,14 +15,14 @@ import { askForReports } from "./settle"
 
 type Line = { settings: ChannelSettings; transport: MailTransport }
 
-/** Drains a channel over as many connections as it has. */
+/** Drains a channel over as many connections as it has, unless a restore holds all sending. */
 export async function drainChannel(
   channel: SendingChannel,
   { settings, transport }: Line,
   now: () => Date,
 ): Promise<number> {
   const limits = limitsOf(channel, settings)
-  if (await waitOutPause(channel, limits, now())) return 0
+  if ((await isHeldAfterRestore()) || (await waitOutPause(channel, limits, now()))) return 0
   // All have ended before an error is passed on: the next round must not begin beside them.
   const rounds = await Promise.allSettled(
     Array.from({ length: limits.connections }, () => drainOutbox(now, transport, channel, settings)),

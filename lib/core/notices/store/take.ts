@@ -54,7 +54,7 @@ export const roomLeft = async (
       }))
 
 /**
- * Marks up to `most` due messages of a channel as being sent and returns them, urgent ones first; none while the channel is paused. All
+ * Marks up to `most` due messages of a channel as being sent and returns them, urgent ones first; none during a pause or after a restore. All
  * servers together take no more than the limits allow, of messages with one order key only the oldest, and one at a time to one phone.
  * Moments further ahead than any of ours come from before the clock was set back, and do not count: no message is put off for longer
  * than a day.
@@ -83,7 +83,7 @@ export const takeMessages = (
       WITH due AS MATERIALIZED (
         SELECT id FROM "OutboxMessage" own
         WHERE channel = ${channel} AND ${isFree(now)}
-          AND NOT ${isPausedAt(now, "own")}
+          AND NOT ${isPausedAt(now, "own")} AND NOT EXISTS (SELECT FROM "RestoreHold")
           ${loud ? noneToThatPhone : Prisma.empty}
           AND ("nextTryAt" <= ${now} OR "nextTryAt" > ${addMinutes(now, DAY)})
           AND ("orderKey" IS NULL OR number = (

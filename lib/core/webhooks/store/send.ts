@@ -1,10 +1,12 @@
 import { addMinutes, max, subDays } from "date-fns"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isHeldAfterRestore } from "@/lib/core/office/queries/restore-hold"
 import type { Webhook, WebhookDelivery } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { nextTry } from "@/lib/kernel/retry"
 import { type CallAnswer, callOut } from "@/lib/platform/call-out"
 import { db, transaction } from "@/lib/platform/db"
+import { isDemo } from "@/lib/platform/demo-mailbox"
 import { secretOf } from "../queries"
 import { pauseAfter, WEBHOOK_BACK_OFF } from "../rules/pauses"
 import { signedHeaders } from "../rules/signature"
@@ -81,9 +83,11 @@ async function sendTo(hook: Webhook, clock: () => Date): Promise<void> {
 
 /** Sends what is due: to all addresses at once, and to each in the order of writing. Every attempt is signed anew. */
 export async function sendWebhooks(clock: () => Date): Promise<void> {
+  if (isDemo()) return
   const due = { sentAt: null, failedAt: null, nextTryAt: { lte: clock() } }
   const unpaused = [{ pausedUntil: null }, { pausedUntil: { lte: clock() } }]
   const hooks = await db().webhook.findMany({ where: { disabledAt: null, OR: unpaused, deliveries: { some: due } } })
+  if (hooks.length === 0 || (await isHeldAfterRestore())) return
   await Promise.all(hooks.map((hook) => sendTo(hook, clock)))
 }
 

@@ -6,7 +6,7 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { LAST_ADDRESS } from "@/lib/core/people/store/addresses"
 import { forgetPerson } from "@/lib/core/undo-steps/store/erase"
 import { Prisma } from "@/lib/generated/prisma/client"
-import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { type Actor, type SystemActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Erased } from "@/lib/kernel/tables/erased"
@@ -23,6 +23,7 @@ import { withoutPerson } from "../rules/without-person"
 import { type ErasedPerson, leavesCopy, type PersonInput } from "../schema"
 import { eraseFromAudit, eraseSubjectFromAudit, inEvents, mentions } from "./erase-audit"
 import { eraseFromRecords } from "./erase-records"
+import { saveErasures } from "./erasure-record"
 
 type Places = WholePerson["participations"]
 
@@ -37,7 +38,7 @@ export const erasePerson = (actor: Actor, input: PersonInput): Promise<Outcome<E
     if (place) await lockEvents(tx, await placesOf(tx, place.personId))
     const found = await wholePersonFor(actor, input, tx)
     return found.ok ? accept(await erase(tx, actor, input, found.value)) : found
-  })
+  }).then(saveErasures)
 
 /** The same from the directory, for somebody who is on no event's list. Refusals: no_such_person, not_allowed, person_on_lists. */
 export const eraseUnlisted = (actor: Actor, { personId }: { personId: string }): Promise<Outcome<null>> =>
@@ -57,22 +58,26 @@ export const eraseUnlisted = (actor: Actor, { personId }: { personId: string }):
       { personId, name: person.name, participations: [...places, ...(await formerPlaces([personId], tx))] },
     )
     return accept(null)
-  })
+  }).then(saveErasures)
 
 /**
  * The same for the office's rule, also for somebody on no list. `former`: places they had on lists, which published versions
- * still hold. False when the person is gone already.
+ * still hold. False when the person is gone already. With another `actor` than the program it reaches as far as a request does.
  */
-export const eraseByRule = async (personId: string, former: Places): Promise<boolean> => {
+export const eraseByRule = async (
+  personId: string,
+  former: Places,
+  actor: SystemActor = THE_PROGRAM,
+): Promise<boolean> => {
   const erased = await inTransaction(async (tx) => {
     await lockEvents(tx, [...(await placesOf(tx, personId)), ...former])
     const [person] = await tx.$queryRaw<{ name: string }[]>`SELECT name FROM "Person" WHERE id = ${personId} FOR UPDATE`
     if (!person) return accept(false)
     const participations = [...(await placesOf(tx, personId)), ...former]
     const { eventId = null, id = personId } = participations[0] ?? {}
-    await erase(tx, THE_PROGRAM, { eventId, participationId: id }, { personId, name: person.name, participations })
+    await erase(tx, actor, { eventId, participationId: id }, { personId, name: person.name, participations })
     return accept(true)
-  })
+  }).then(saveErasures)
   return erased.value
 }
 
@@ -129,6 +134,7 @@ async function erase(
     WHERE id IN (SELECT "personId" FROM "Participation" WHERE "isUnnamed" AND "guestOfId" = ANY(${participationIds}))`
   await tx.participation.deleteMany({ where: { id: { in: participationIds } } })
   const { unit } = await tx.person.delete({ where: { id: person.personId } })
+  await tx.erasure.createMany({ data: personIds.map((id) => ({ id, byRule })), skipDuplicates: true })
   await forgetUnusedUnit(tx, unit)
   await tx.event.updateMany({ where: { id: { in: [...eventIds] } }, data: { draftRevision: { increment: 1 } } })
   await writeAudit(tx, actor, {

@@ -9,6 +9,7 @@ import { Tabs } from "@/components/ui/tabs"
 import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { checkLines } from "@/lib/core/findings/rules/find"
 import { mayEditOffice } from "@/lib/core/office/policy"
+import { backupCopyFor } from "@/lib/core/office/queries/backup-copy"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { provisionalYears } from "@/lib/core/office/rules/working-day"
@@ -20,6 +21,7 @@ import { clock } from "@/lib/platform/clock"
 import { loadUpcomingWork } from "@/lib/workflows/by-hand/queries/upcoming"
 import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
 import { BrandingPanel } from "../../../_branding/branding-panel"
+import { BackupCopyReminder } from "../../../backup-copy"
 import { BackupKeyReminder } from "../../../backup-key-reminder"
 import { updateOfficeSettingsAction } from "../../../rooms/actions"
 import { chooseAreasAction } from "./actions"
@@ -67,6 +69,7 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
           </>
         }
       />
+      <BackupCopyReminder copy={await backupCopyFor(actor, clock.now())} />
       <BackupKeyReminder />
       <Tabs
         label={shell("topics")}

@@ -1,0 +1,81 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { FormDialog } from "@/components/ui/action-form"
+import { List } from "@/components/ui/list/list"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout, EmptyState, Panel } from "@/components/ui/panel"
+import { mayEditOffice } from "@/lib/core/office/policy"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { momentLabel } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { currentLocale } from "@/lib/platform/i18n"
+import { heldFor } from "@/lib/workflows/restore/queries/held"
+import { DECISIONS } from "@/lib/workflows/restore/schema"
+import { resumeSendingAction } from "../actions"
+
+const COLUMNS = ["subject", "channel", "count", "written", "origin"] as const
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("channels"))("restore.page") }
+}
+
+export default async function AfterRestorePage() {
+  const [actor, t, locale] = await Promise.all([requireActor(), getTranslations("channels"), currentLocale()])
+  if (!mayEditOffice(actor)) notFound()
+  const held = await heldFor(actor)
+  const moment = (at: Date): string => momentLabel(at, officeZone(), locale)
+  if (!held)
+    return (
+      <>
+        <PageHead title={t("restore.page")} />
+        <Panel>
+          <EmptyState title={t("restore.notHeld")} />
+        </Panel>
+      </>
+    )
+  const waiting = t("restore.waiting", { count: held.count })
+  return (
+    <>
+      <PageHead title={t("restore.page")} lead={t("restore.backup", { time: moment(held.backupMadeAt) })} />
+      <div className="flex flex-col gap-4">
+        <Callout tone="amber" title={t("restore.title")}>
+          <ul className="mt-0 mb-3 list-disc pl-5">
+            <li>{held.knowsSent ? t("restore.alreadySent", { count: held.alreadySent }) : t("restore.sentUnknown")}</li>
+            <li>{t("restore.erasedAgain", { count: held.erasedAgain })}</li>
+            <li>{t("restore.checkAccess")}</li>
+          </ul>
+          <div className="flex flex-wrap gap-2">
+            {DECISIONS.map((decision) => (
+              <FormDialog
+                key={decision}
+                label={t(`restore.decisions.${decision}`)}
+                lead={t(`restore.effects.${decision}`)}
+                submit={t("restore.resume")}
+                action={resumeSendingAction}
+                fixed={{ decision }}
+              />
+            ))}
+          </div>
+        </Callout>
+        <Panel title={waiting}>
+          <List
+            label={waiting}
+            columns={COLUMNS.map((column) => t(`restore.columns.${column}`))}
+            empty={t("restore.noneWaiting")}
+            rows={held.groups.map(({ subject, channel, count, writtenAt, isOld }) => ({
+              key: `${channel} ${isOld} ${subject}`,
+              cells: [
+                subject || "—",
+                channel === "webhook" ? t("restore.webhook") : t(`kinds.${channel}`),
+                count,
+                moment(writtenAt),
+                t(isOld ? "restore.old" : "restore.new"),
+              ],
+              values: [undefined, undefined, count, writtenAt.toISOString()],
+            }))}
+          />
+        </Panel>
+      </div>
+    </>
+  )
+}
