@@ -14,6 +14,7 @@ import {
 } from "@/lib/session/itineraries/templates/exports"
 import { conferencePlan, session } from "@/tests/support/conference-plan"
 import { foreignFile, testWith } from "@/tests/support/foreign-data"
+import { CHINESE_COMPANY, LONDON, pretendProfile } from "@/tests/support/office-profile"
 
 const WORDS = { title: "Forum", version: "1", kinds: { OTHER: "Other" }, billed: entryWords("en").billed }
 const PLAIN = { id: "0195d000-0000-7000-8000-000000000001", speak: ["ann", "bob"], chair: ["dan"], note: "Bring a pen" }
@@ -86,4 +87,13 @@ test.each([
   const sheet = scheduleSheet(outgoingOf(planOf(more), "1", { uuidOnly: false }), { ...WORDS, columns })
   const pairs = sheet.columns.map(({ header }, at) => [header, sheet.rows[0]?.[at]])
   expect(Object.fromEntries(pairs.slice(12))).toEqual(cells)
+})
+
+test.each([
+  [LONDON, "en"],
+  [CHINESE_COMPANY, "zh"],
+])("a frab schedule has the organisation's language, whoever exports it: %o", (profile, language) => {
+  pretendProfile(profile)
+  expect(exported("xml", PLAIN).match(/<language>.*/g)).toEqual([`<language>${language}</language>`])
+  expect(exported("json", PLAIN).match(/"language".*/g)).toEqual([`"language": "${language}",`])
 })

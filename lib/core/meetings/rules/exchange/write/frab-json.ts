@@ -6,6 +6,7 @@ import {
   type Outgoing,
   outgoingDays,
   personNumbers,
+  programmeLanguage,
   stampWithOffset,
   subtitleOf,
 } from "./outgoing"
@@ -48,7 +49,7 @@ export function writeFrabJson(plan: Outgoing): string {
                 subtitle: subtitleOf(meeting),
                 type: meeting.kind,
                 track: meeting.track || null,
-                language: "zh",
+                language: programmeLanguage(),
                 abstract: meeting.note,
                 description: meeting.description,
                 links: [],

@@ -6,6 +6,7 @@ import {
   type Outgoing,
   outgoingDays,
   personNumbers,
+  programmeLanguage,
   stampWithOffset,
   subtitleOf,
   type TimedMeeting,
@@ -41,7 +42,7 @@ function event(number: number, meeting: TimedMeeting, plan: Outgoing, numbers: R
     ...(meeting.description === "" ? [] : [`        ${element("description", meeting.description)}`]),
     `        ${element("track", meeting.track)}`,
     ...(people.length > 0 ? ["        <persons>", ...people, "        </persons>"] : ["        <persons></persons>"]),
-    "        <language>zh</language>",
+    `        ${element("language", programmeLanguage())}`,
     "      </event>",
   ]
 }

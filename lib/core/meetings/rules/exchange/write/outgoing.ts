@@ -1,4 +1,5 @@
 import { fromMinutes } from "@/lib/kernel/interval"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { offsetOf } from "@/lib/kernel/zone-offset"
 import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import type { Billing } from "../../session-people"
@@ -95,6 +96,9 @@ export function outgoingDays(
 
 /** The acronym of a programme: "huiwu_20270112". */
 export const acronymOf = ({ startsOn }: Outgoing): string => `huiwu_${startsOn.replace(/\D/g, "")}`
+
+/** Events are held in the organisation's language. frab takes it without a region: "zh". */
+export const programmeLanguage = (): string => new Intl.Locale(officeLocale()).language
 
 /** True for a UUID, which programmes require. Meetings imported with another id use our own instead. */
 export const isUuid = (text: string): boolean => /^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$/.test(text)
