@@ -53,15 +53,16 @@ function list() {
     process.stdout.write(`${licence} (${all.length}): ${[...new Set(all.map(({ name }) => name))].join(", ")}\n`)
 }
 
-/** Says which packages have known faults. A registry that does not answer is no fault. */
+/** Says which packages have known faults. Exits with 1 for a grave one, and with 2 when the registry has not answered. */
 function advisories() {
   const args = ["audit", "--json", "--fetch-retries=0", "--fetch-timeout=15000"]
   const { stdout } = spawnSync("npm", args, { encoding: "utf8", maxBuffer: 1e8, shell: process.platform === "win32" })
-  const { vulnerabilities } = JSON.parse(stdout || "{}")
+  const { vulnerabilities, message } = JSON.parse(stdout || "{}")
   if (!vulnerabilities) {
-    process.stdout.write("The registry provides no security advisories.\n")
-    return 0
+    process.stderr.write(`Security advisories were not checked: ${message || "npm audit gave no report"}\n`)
+    return 2
   }
+  if (Object.keys(vulnerabilities).length === 0) process.stdout.write("No known vulnerabilities.\n")
   const grave = Object.values(vulnerabilities).filter(({ severity }) => ["high", "critical"].includes(severity))
   for (const { name, severity, range } of Object.values(vulnerabilities))
     process.stdout.write(`${severity}: ${name} ${range}\n`)
