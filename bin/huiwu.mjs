@@ -1,10 +1,15 @@
 #!/usr/bin/env node
-import { existsSync } from "node:fs"
+import { existsSync, readFileSync } from "node:fs"
 
+const { engines } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"))
+const supported = [...engines.node.matchAll(/(\^|>=)(\d+)\.(\d+)/g)]
 const [major, minor] = process.versions.node.split(".").map(Number)
-if (major < 20 || (major === 20 && minor < 19)) {
+const fits = ([, sign, line, least]) =>
+  major === Number(line) ? minor >= Number(least) : sign === ">=" && major > Number(line)
+if (!supported.some(fits)) {
+  const versions = supported.map(([, , line, least]) => `${line}.${least}+`).join(", ")
   process.stderr.write(
-    `需要 Node.js 20.19 以上，当前为 ${process.versions.node}。\nNode.js 20.19 or later is needed; this is ${process.versions.node}.\n`,
+    `支持的 Node.js 版本为 ${versions}，当前为 ${process.versions.node}。\nThe supported versions of Node.js are ${versions}; this is ${process.versions.node}.\n`,
   )
   process.exit(2)
 }
