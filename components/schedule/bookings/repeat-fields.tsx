@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
-import { EVERY, type Every, isFourthAndLast, type Repeat, repeatFrom } from "@/lib/schedule/bookings/rules/repeat"
-import { WEEKDAYS, type Weekday, weekdaysAsShown } from "@/lib/schedule/bookings/rules/weekdays"
+import { EVERY, type Every, MONTH_WEEKS, type Repeat, repeatFrom } from "@/lib/schedule/bookings/rules/repeat"
+import { WEEKDAYS, weekdaysAsShown } from "@/lib/schedule/bookings/rules/weekdays"
 import { MAX_OCCURRENCES } from "@/lib/schedule/bookings/schema"
 import { useRepeatWords } from "./use-repeat-words"
 
@@ -12,6 +12,42 @@ import { useRepeatWords } from "./use-repeat-words"
 const bounded = (text: string, least: number, most: number, before: number): number => {
   const number = Number(text)
   return Number.isInteger(number) && text.trim() !== "" ? Math.min(most, Math.max(least, number)) : before
+}
+
+/** A row of checkboxes, of which the last ticked one cannot be cleared. */
+function OneOrMore<Value extends string | number>({
+  legend,
+  options,
+  chosen,
+  labelOf,
+  onChange,
+}: {
+  legend: string
+  options: readonly Value[]
+  chosen: readonly Value[]
+  labelOf: (option: Value) => string
+  onChange: (next: Value[]) => void
+}) {
+  const toggle = (option: Value, on: boolean): void => {
+    const next = options.filter((other) => (other === option ? on : chosen.includes(other)))
+    if (next.length > 0) onChange(next)
+  }
+  return (
+    <fieldset className="m-0 flex min-w-0 flex-wrap gap-x-3 gap-y-1 border-0 p-0 sm:col-span-3">
+      <legend className="sr-only">{legend}</legend>
+      {options.map((option) => (
+        <label key={option} className="inline-flex min-h-7 items-center gap-1.5 text-[14px]">
+          <input
+            type="checkbox"
+            className="h-4 w-4 accent-seal"
+            checked={chosen.includes(option)}
+            onChange={(event) => toggle(option, event.target.checked)}
+          />
+          {labelOf(option)}
+        </label>
+      ))}
+    </fieldset>
+  )
 }
 
 /** The repetition of a booking as simple choices, with a description below. Null = once. */
@@ -38,11 +74,6 @@ export function RepeatFields({
   const ends: Repeat["end"][] = [{ by: "count", count: 10 }, { by: "day", day }, { by: "never" }]
   const choose = (every: string) =>
     onChange(every === "" ? null : { ...repeatFrom(every as Every, day), ...(repeat ? { end: repeat.end } : {}) })
-  const toggle = (weekday: Weekday, on: boolean) => {
-    if (!repeat) return
-    const next = on ? [...repeat.weekdays, weekday] : repeat.weekdays.filter((other) => other !== weekday)
-    if (next.length > 0) set({ weekdays: WEEKDAYS.filter((code) => next.includes(code)) })
-  }
   return (
     <fieldset className="m-0 grid gap-3 border-0 p-0 sm:grid-cols-3">
       <legend className="sr-only">{t("repeat.title")}</legend>
@@ -97,31 +128,36 @@ export function RepeatFields({
           onChange={(value) => value && set({ end: { by: "day", day: value } })}
         />
       ) : null}
-      {repeat?.every === "monthWeekday" && isFourthAndLast(day) ? (
-        <SelectField
-          label={t("repeat.whichWeek")}
-          value={repeat.nth}
-          onChange={(event) => set({ nth: Number(event.target.value) })}
-        >
-          <option value={4}>{t("repeat.fourthWeek")}</option>
-          <option value={-1}>{t("repeat.lastWeek")}</option>
-        </SelectField>
+      {repeat?.every === "monthWeekday" ? (
+        <>
+          <SelectField
+            label={t("repeat.weekday")}
+            value={repeat.weekdays[0]}
+            onChange={(event) => set({ weekdays: WEEKDAYS.filter((weekday) => weekday === event.target.value) })}
+          >
+            {weekdaysAsShown().map((weekday) => (
+              <option key={weekday} value={weekday}>
+                {t(`repeat.weekdays.${weekday}`)}
+              </option>
+            ))}
+          </SelectField>
+          <OneOrMore
+            legend={t("repeat.whichWeek")}
+            options={MONTH_WEEKS}
+            chosen={repeat.weeks}
+            labelOf={(nth) => (nth === -1 ? t("repeat.lastWeek") : t("repeat.nthWeek", { nth }))}
+            onChange={(weeks) => set({ weeks })}
+          />
+        </>
       ) : null}
       {repeat?.every === "week" ? (
-        <fieldset className="m-0 flex min-w-0 flex-wrap gap-x-3 gap-y-1 border-0 p-0 sm:col-span-3">
-          <legend className="sr-only">{t("repeat.onDays")}</legend>
-          {weekdaysAsShown().map((weekday) => (
-            <label key={weekday} className="inline-flex min-h-7 items-center gap-1.5 text-[14px]">
-              <input
-                type="checkbox"
-                className="h-4 w-4 accent-seal"
-                checked={repeat.weekdays.includes(weekday)}
-                onChange={(event) => toggle(weekday, event.target.checked)}
-              />
-              {t(`repeat.weekdays.${weekday}`)}
-            </label>
-          ))}
-        </fieldset>
+        <OneOrMore
+          legend={t("repeat.onDays")}
+          options={weekdaysAsShown()}
+          chosen={repeat.weekdays}
+          labelOf={(weekday) => t(`repeat.weekdays.${weekday}`)}
+          onChange={(days) => set({ weekdays: WEEKDAYS.filter((weekday) => days.includes(weekday)) })}
+        />
       ) : null}
       {repeat ? (
         <p className="m-0 text-[14px] sm:col-span-3">

@@ -2,7 +2,7 @@
 
 import { useState } from "react"
 import type { Decision } from "@/components/schedule/bookings/choices"
-import { type Repeat, repeatFrom, repeatOfRule, ruleTextOf } from "@/lib/schedule/bookings/rules/repeat"
+import { type Repeat, repeatOfRule, repeatOnDay, ruleTextOf } from "@/lib/schedule/bookings/rules/repeat"
 import type { SeriesScope } from "@/lib/session/series/schema"
 import type { SeriesHead } from "@/lib/workflows/small-meetings/queries/series-page"
 
@@ -20,12 +20,6 @@ export type Repeating = {
   readonly decide: (recurrenceId: string, decision: Decision) => void
 }
 
-/** A repetition that was chosen for one day follows the day, unless it names several weekdays. */
-const onDay = (repeat: Repeat, day: string): Repeat =>
-  day === "" || repeat.weekdays.length > 1
-    ? repeat
-    : { ...repeatFrom(repeat.every, day), interval: repeat.interval, end: repeat.end }
-
 /** How the form repeats, and what becomes of dates that clash. `firstDay`: the day with which the form began. */
 export function useRepeat(day: string, firstDay: string, series?: EditedSeries): Repeating {
   const [scope, setScope] = useState<SeriesScope>(series?.counts ? series.scope : "one")
@@ -34,7 +28,7 @@ export function useRepeat(day: string, firstDay: string, series?: EditedSeries):
   const stored = series?.counts && scope !== "one" ? repeatOfRule(`${series.rule};COUNT=${series.counts[scope]}`) : null
   const endless: Repeat | null = stored && series?.isOpenEnded ? { ...stored, end: { by: "never" } } : null
   const given = chosen ?? { repeat: endless ?? stored, day: firstDay }
-  const repeat = given.repeat && given.day !== day ? onDay(given.repeat, day) : given.repeat
+  const repeat = given.repeat && given.day !== day ? repeatOnDay(given.repeat, day) : given.repeat
   return {
     scope,
     setScope: (next) => {

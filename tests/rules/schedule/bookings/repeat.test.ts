@@ -6,8 +6,11 @@ import {
   type Repeat,
   repeatFrom,
   repeatOfRule,
+  repeatOnDay,
   ruleTextOf,
 } from "@/lib/schedule/bookings/rules/repeat"
+import { oftenWords } from "@/lib/schedule/bookings/rules/repeat-words"
+import { wordsFor } from "@/lib/platform/messages"
 
 /** The days a rule gives, by the library the bookings are expanded with. */
 const daysOf = (day: string, rule: string): string[] =>
@@ -31,8 +34,11 @@ describe("a simple choice becomes a rule", () => {
     ],
     ["monthDay", "2027-01-31", {}, "FREQ=MONTHLY;BYMONTHDAY=31", ["2027-01-31", "2027-03-31", "2027-05-31"]],
     ["monthWeekday", "2027-01-12", {}, "FREQ=MONTHLY;BYDAY=2TU", ["2027-01-12", "2027-02-09", "2027-03-09"]],
-    // The fourth that is the last as well is meant as the last: the next month may have five.
-    ["monthWeekday", "2027-02-23", {}, "FREQ=MONTHLY;BYDAY=-1TU", ["2027-02-23", "2027-03-30", "2027-04-27"]],
+    ["monthWeekday", "2027-02-23", {}, "FREQ=MONTHLY;BYDAY=4TU", ["2027-02-23", "2027-03-23", "2027-04-27"]],
+    ["monthWeekday", "2027-02-23", { weeks: [-1] }, "FREQ=MONTHLY;BYDAY=-1TU", ["2027-02-23", "2027-03-30", "2027-04-27"]],
+    ["monthWeekday", "2027-02-01", { weeks: [3, 1] }, "FREQ=MONTHLY;BYDAY=1MO,3MO", ["2027-02-01", "2027-02-15", "2027-03-01"]],
+    // In February the fourth is also the last, and counts once.
+    ["monthWeekday", "2027-02-23", { weeks: [-1, 4] }, "FREQ=MONTHLY;BYDAY=4TU,-1TU", ["2027-02-23", "2027-03-23", "2027-03-30"]],
     ["monthWeekday", "2027-03-30", {}, "FREQ=MONTHLY;BYDAY=-1TU", ["2027-03-30", "2027-04-27", "2027-05-25"]],
     ["monthWeekday", "2027-03-23", {}, "FREQ=MONTHLY;BYDAY=4TU", ["2027-03-23", "2027-04-27", "2027-05-25"]],
   ])("%s from %s", (every, day, change, rule, days) => {
@@ -60,6 +66,8 @@ describe("a rule is read back as the choice it came from", () => {
   it.each([
     "FREQ=YEARLY;COUNT=3",
     "FREQ=MONTHLY;BYDAY=MO,TU;BYSETPOS=-1;COUNT=3",
+    "FREQ=MONTHLY;BYDAY=1MO,3TU;COUNT=3",
+    "FREQ=MONTHLY;BYDAY=1MO,5MO;COUNT=3",
     "FREQ=WEEKLY;COUNT=3",
     "FREQ=WEEKLY;BYDAY=1MO;COUNT=3",
     "FREQ=MONTHLY;BYMONTHDAY=-1;COUNT=3",
@@ -68,4 +76,27 @@ describe("a rule is read back as the choice it came from", () => {
   ])("%s is none of them", (rule) => {
     expect(repeatOfRule(rule)).toBeNull()
   })
+})
+
+test.each([
+  ["4TH", "every month on the fourth Thu", "每月第 4 个周四"],
+  ["-1TH", "every month on the last Thu", "每月最后一个周四"],
+  ["1MO,3MO", "every month on the first and third Mon", "每月第 1 个、第 3 个周一"],
+  ["2FR,-1FR", "every month on the second and last Fri", "每月第 2 个、最后一个周五"],
+])("the monthly rule %s is read back, and worded in both languages", (days, english, chinese) => {
+  const rule = `FREQ=MONTHLY;BYDAY=${days};COUNT=3`
+  const repeat = repeatOfRule(rule)
+  expect(ruleTextOf(repeat)).toBe(rule)
+  expect(["en", "zh-CN"].map((locale) => oftenWords(repeat, wordsFor(locale, "bookings")))).toEqual([english, chinese])
+})
+
+test.each([
+  ["MONTHLY;BYDAY=2TU", "2027-03-17", "MONTHLY;BYDAY=3WE"],
+  ["MONTHLY;BYDAY=-1TU", "2027-02-25", "MONTHLY;BYDAY=-1TH"],
+  ["MONTHLY;BYDAY=-1TU", "2027-03-23", "MONTHLY;BYDAY=4TU"],
+  ["MONTHLY;BYDAY=1MO,3MO", "2027-03-02", "MONTHLY;BYDAY=1TU,3TU"],
+  ["WEEKLY;INTERVAL=2;BYDAY=MO", "2027-03-02", "WEEKLY;INTERVAL=2;BYDAY=TU"],
+  ["WEEKLY;BYDAY=MO,WE", "2027-03-02", "WEEKLY;BYDAY=MO,WE"],
+])("%s follows a new first day, %s, as %s", (before, day, after) => {
+  expect(ruleTextOf(repeatOnDay(repeatOfRule(`FREQ=${before};COUNT=3`), day))).toBe(`FREQ=${after};COUNT=3`)
 })
