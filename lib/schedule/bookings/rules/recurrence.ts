@@ -29,8 +29,8 @@ export type RuleInput = {
 
 const compact = (wall: string): string => `${wall.replace(/[-:]/g, "")}00Z`
 
-/** The starts of a rule in wall time, none later than `last`. Stops at one more than the maximum. */
-function starts(rule: string, startsLocal: string, lastWall: string): { walls: string[]; beyond: boolean } | null {
+/** The starts of a rule in wall time, none later than `last`. Stops at one more than `most`. */
+function starts(rule: string, startsLocal: string, lastWall: string, most: number): { walls: string[]; beyond: boolean } | null {
   const walls: string[] = []
   let beyond = false
   try {
@@ -43,7 +43,7 @@ function starts(rule: string, startsLocal: string, lastWall: string): { walls: s
       const wall = date.toString().slice(0, 16)
       beyond = wall > lastWall
       if (!beyond) walls.push(wall)
-      return !beyond && walls.length <= MAX_OCCURRENCES
+      return !beyond && walls.length <= most
     })
   } catch (error) {
     // The rule asks for a day that never comes (30 February) or too rarely.
@@ -59,11 +59,12 @@ function starts(rule: string, startsLocal: string, lastWall: string): { walls: s
 export function expandRule(
   { rule, startsLocal, minutes, zone }: RuleInput,
   ahead: { now: number; days: number },
+  most = MAX_OCCURRENCES,
 ): Outcome<RuleOccurrence[], RuleRefusal> {
   const parts = ruleParts(rule)
   if (!parts) return refuse({ code: "bad_rule", rule })
   const count = Number(parts.get("COUNT") ?? 0)
-  if (count > MAX_OCCURRENCES) return refuse({ code: "too_many_occurrences", count, most: MAX_OCCURRENCES })
+  if (count > most) return refuse({ code: "too_many_occurrences", count, most })
   const until = parts.get("UNTIL")
   if (count === 0 && until === undefined) return refuse({ code: "rule_without_end", rule })
   const plain = new Map(parts)
@@ -73,11 +74,11 @@ export function expandRule(
     plain.set("UNTIL", `${wall.replace("Z", "")}Z`)
   }
   const lastWall = new Date((ahead.now + (ahead.days + 1) * 1440) * 60_000).toISOString().slice(0, 16)
-  const found = starts(ruleOf(plain), startsLocal, lastWall)
+  const found = starts(ruleOf(plain), startsLocal, lastWall, most)
   if (!found) return refuse({ code: "bad_rule", rule })
   if (found.beyond) return refuse({ code: "too_far_ahead", days: ahead.days })
-  if (found.walls.length > MAX_OCCURRENCES)
-    return refuse({ code: "too_many_occurrences", count: found.walls.length, most: MAX_OCCURRENCES })
+  if (found.walls.length > most)
+    return refuse({ code: "too_many_occurrences", count: found.walls.length, most })
   if (found.walls.length === 0) return refuse({ code: "rule_never", rule })
   const occurrences = found.walls.flatMap((recurrenceId): RuleOccurrence[] => {
     const start = atWall(recurrenceId, zone)

@@ -16,13 +16,14 @@ export function seriesTimes(
   input: Pick<BookingFields, "day" | "from" | "to" | "endDay"> & { rule: string },
   { zone, bookAhead }: Pick<OfficeSettings, "zone" | "bookAhead">,
   now: number,
+  most?: number,
 ): Outcome<SeriesTimes, BookingRefusal> {
   const startsLocal = wallOf(input.day, input.from)
   const minutes = wallBetween(startsLocal, wallOf(input.endDay || input.day, input.to))
   // A clock change may skip the time on the first day. That occurrence is then treated like any other.
   const slot = spokenSlot(input, "UTC", MAX_BOOKING_MINUTES)
   if (!slot.ok) return slot
-  const found = expandRule({ rule: input.rule, startsLocal, minutes, zone }, { now, days: bookAhead })
+  const found = expandRule({ rule: input.rule, startsLocal, minutes, zone }, { now, days: bookAhead }, most)
   if (!found.ok) return found
   // The form has asked which of two equal times is meant on the first day.
   const first = spokenSlot(input, zone)

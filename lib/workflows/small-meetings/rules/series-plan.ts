@@ -54,19 +54,15 @@ export type SeriesPlan = {
   readonly resting: readonly HeldDate[]
 }
 
-const tooMany = (count: number): Outcome<never> =>
-  refuse({ code: "too_many_occurrences", count, most: MOST_SERIES_DATES })
-
 export function planNewSeries(form: SeriesFields, calendar: Calendar): Outcome<SeriesPlan> {
   const { rule = "" } = form
   const isOpenEnded = hasNoEnd(rule)
   const slot = spokenSlot(form, "UTC", MAX_BOOKING_MINUTES)
   if (!slot.ok) return slot
   const made = isOpenEnded ? withHorizon(rule, form.day, calendar) : rule
-  const times = seriesTimes({ ...form, rule: made }, calendar, calendar.now)
+  const times = seriesTimes({ ...form, rule: made }, calendar, calendar.now, MOST_SERIES_DATES)
   if (!times.ok) return times
   const { occurrences, minutes } = times.value
-  if (occurrences.length > MOST_SERIES_DATES) return tooMany(occurrences.length)
   const roomId = form.roomId || null
   const dates = occurrences.map((slot) => ({
     usual: { startsLocal: slot.recurrenceId, minutes, roomId },
@@ -96,7 +92,7 @@ type Usual = Pick<SeriesDate, "startsLocal" | "minutes">
 function expand(rule: string, day: string, model: Usual, calendar: Calendar): Outcome<Usual[]> {
   const from = model.startsLocal.slice(11)
   const [endDay = "", to = ""] = wallPlus(`${day}T${from}`, model.minutes).split("T")
-  const times = seriesTimes({ day, from, to, endDay, rule }, calendar, calendar.now)
+  const times = seriesTimes({ day, from, to, endDay, rule }, calendar, calendar.now, MOST_SERIES_DATES)
   return times.ok
     ? accept(times.value.occurrences.map(({ recurrenceId }) => ({ startsLocal: recurrenceId, minutes: model.minutes })))
     : times
@@ -158,7 +154,7 @@ export function planSeriesChange(
     : expand(made, firstDay, isMoved ? hours : edited, calendar)
   if (!wanted.ok) return wanted
   if (wanted.value.length === 0) return refuse({ code: "rule_never", rule })
-  if (wanted.value.length > MOST_SERIES_DATES) return tooMany(wanted.value.length)
+  if (wanted.value.length > MOST_SERIES_DATES) return refuse({ code: "too_many_occurrences", count: wanted.value.length, most: MOST_SERIES_DATES })
   const days = wanted.value.map(usualDay)
   const pairs = pairDays(present.map(usualDay), days)
   const isRelocated = (form.roomId || null) !== edited.meeting.roomId

@@ -49,7 +49,7 @@ test.each([
   ["CLERK", { roomId: "nowhere" }, "no_such_room"],
   ["CLERK", { people: [{ personId: "nobody", required: true }] }, "no_such_person"],
   ["CLERK", { day: "2027-01-10" }, "in_the_past"],
-  ["CLERK", { day: "2028-06-01" }, "too_far_ahead"],
+  ["CLERK", { day: "2030-06-01" }, "too_far_ahead"],
   ["CLERK", { from: "10:00", to: "09:00" }, "ends_before_start"],
   ["CLERK", { from: "07:00", to: "23:00" }, "meeting_too_long"],
 ] as const)("%s asking for %o is refused: %s", async (role, more, code) => {

@@ -135,5 +135,5 @@ test("the office's settings are the administrator's", async () => {
     refusal: { code: "room_hours_wrong" },
   })
   await done(updateOfficeSettings(admin, input))
-  expect(await officeSettingsOf()).toMatchObject({ name: "县人大常委会办公室", dayFrom: 540, bookAhead: 370 })
+  expect(await officeSettingsOf()).toMatchObject({ name: "县人大常委会办公室", dayFrom: 540, bookAhead: 1100 })
 })
