@@ -39,6 +39,9 @@ export const profileInput = z.object({
   organisation: z.enum(ORGANISATION_KINDS).default(DEFAULT_PROFILE.organisation),
 })
 
+/** Three years, so that a weekly series of the most dates fits even if it begins next year. */
+export const MOST_DAYS_BOOKED_AHEAD = 1100
+
 /** The settings of the whole office, stored once. */
 export const officeSettings = profileInput.extend({
   /** Absent while the office follows its country. */
@@ -51,7 +54,7 @@ export const officeSettings = profileInput.extend({
   dayFrom: minuteOfDay.default(8 * 60),
   dayTo: minuteOfDay.default(18 * 60),
   /** How many days ahead a room may be booked. */
-  bookAhead: z.number().int().min(1).max(1100).default(370),
+  bookAhead: z.number().int().min(1).max(MOST_DAYS_BOOKED_AHEAD).default(MOST_DAYS_BOOKED_AHEAD),
   /** What differs from the calendar of holidays and 调休 that comes with the product (`chinese-days`); see `OwnDays`. */
   ownDays: z
     .record(

@@ -30,7 +30,12 @@ export type RuleInput = {
 const compact = (wall: string): string => `${wall.replace(/[-:]/g, "")}00Z`
 
 /** The starts of a rule in wall time, none later than `last`. Stops at one more than `most`. */
-function starts(rule: string, startsLocal: string, lastWall: string, most: number): { walls: string[]; beyond: boolean } | null {
+function starts(
+  rule: string,
+  startsLocal: string,
+  lastWall: string,
+  most: number,
+): { walls: string[]; beyond: boolean } | null {
   const walls: string[] = []
   let beyond = false
   try {
@@ -77,8 +82,7 @@ export function expandRule(
   const found = starts(ruleOf(plain), startsLocal, lastWall, most)
   if (!found) return refuse({ code: "bad_rule", rule })
   if (found.beyond) return refuse({ code: "too_far_ahead", days: ahead.days })
-  if (found.walls.length > most)
-    return refuse({ code: "too_many_occurrences", count: found.walls.length, most })
+  if (found.walls.length > most) return refuse({ code: "too_many_occurrences", count: found.walls.length, most })
   if (found.walls.length === 0) return refuse({ code: "rule_never", rule })
   const occurrences = found.walls.flatMap((recurrenceId): RuleOccurrence[] => {
     const start = atWall(recurrenceId, zone)

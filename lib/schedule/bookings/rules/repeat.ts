@@ -90,7 +90,9 @@ export function repeatOfRule(rule: string): Repeat | null {
     const named = byDay.split(",")
     const weekday = WEEKDAYS.find((day) => byDay.endsWith(day))
     const weeks = MONTH_WEEKS.filter((week) => named.includes(`${week}${weekday}`))
-    return weekday && weeks.length === named.length ? { ...plain, every: "monthWeekday", weeks, weekdays: [weekday] } : null
+    return weekday && weeks.length === named.length
+      ? { ...plain, every: "monthWeekday", weeks, weekdays: [weekday] }
+      : null
   }
   const weekdays = WEEKDAYS.filter((day) => byDay?.split(",").includes(day))
   if (freq !== "WEEKLY" || byMonthDay || weekdays.length === 0 || weekdays.length !== byDay?.split(",").length)

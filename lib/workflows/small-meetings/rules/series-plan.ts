@@ -154,7 +154,8 @@ export function planSeriesChange(
     : expand(made, firstDay, isMoved ? hours : edited, calendar)
   if (!wanted.ok) return wanted
   if (wanted.value.length === 0) return refuse({ code: "rule_never", rule })
-  if (wanted.value.length > MOST_SERIES_DATES) return refuse({ code: "too_many_occurrences", count: wanted.value.length, most: MOST_SERIES_DATES })
+  if (wanted.value.length > MOST_SERIES_DATES)
+    return refuse({ code: "too_many_occurrences", count: wanted.value.length, most: MOST_SERIES_DATES })
   const days = wanted.value.map(usualDay)
   const pairs = pairDays(present.map(usualDay), days)
   const isRelocated = (form.roomId || null) !== edited.meeting.roomId

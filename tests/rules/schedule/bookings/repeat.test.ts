@@ -1,5 +1,6 @@
 import { RRuleTemporal } from "rrule-temporal"
 import { describe, expect, it, test } from "vitest"
+import { wordsFor } from "@/lib/platform/messages"
 import {
   EVERY,
   type Every,
@@ -10,7 +11,6 @@ import {
   ruleTextOf,
 } from "@/lib/schedule/bookings/rules/repeat"
 import { oftenWords } from "@/lib/schedule/bookings/rules/repeat-words"
-import { wordsFor } from "@/lib/platform/messages"
 
 /** The days a rule gives, by the library the bookings are expanded with. */
 const daysOf = (day: string, rule: string): string[] =>
@@ -35,10 +35,28 @@ describe("a simple choice becomes a rule", () => {
     ["monthDay", "2027-01-31", {}, "FREQ=MONTHLY;BYMONTHDAY=31", ["2027-01-31", "2027-03-31", "2027-05-31"]],
     ["monthWeekday", "2027-01-12", {}, "FREQ=MONTHLY;BYDAY=2TU", ["2027-01-12", "2027-02-09", "2027-03-09"]],
     ["monthWeekday", "2027-02-23", {}, "FREQ=MONTHLY;BYDAY=4TU", ["2027-02-23", "2027-03-23", "2027-04-27"]],
-    ["monthWeekday", "2027-02-23", { weeks: [-1] }, "FREQ=MONTHLY;BYDAY=-1TU", ["2027-02-23", "2027-03-30", "2027-04-27"]],
-    ["monthWeekday", "2027-02-01", { weeks: [3, 1] }, "FREQ=MONTHLY;BYDAY=1MO,3MO", ["2027-02-01", "2027-02-15", "2027-03-01"]],
+    [
+      "monthWeekday",
+      "2027-02-23",
+      { weeks: [-1] },
+      "FREQ=MONTHLY;BYDAY=-1TU",
+      ["2027-02-23", "2027-03-30", "2027-04-27"],
+    ],
+    [
+      "monthWeekday",
+      "2027-02-01",
+      { weeks: [3, 1] },
+      "FREQ=MONTHLY;BYDAY=1MO,3MO",
+      ["2027-02-01", "2027-02-15", "2027-03-01"],
+    ],
     // In February the fourth is also the last, and counts once.
-    ["monthWeekday", "2027-02-23", { weeks: [-1, 4] }, "FREQ=MONTHLY;BYDAY=4TU,-1TU", ["2027-02-23", "2027-03-23", "2027-03-30"]],
+    [
+      "monthWeekday",
+      "2027-02-23",
+      { weeks: [-1, 4] },
+      "FREQ=MONTHLY;BYDAY=4TU,-1TU",
+      ["2027-02-23", "2027-03-23", "2027-03-30"],
+    ],
     ["monthWeekday", "2027-03-30", {}, "FREQ=MONTHLY;BYDAY=-1TU", ["2027-03-30", "2027-04-27", "2027-05-25"]],
     ["monthWeekday", "2027-03-23", {}, "FREQ=MONTHLY;BYDAY=4TU", ["2027-03-23", "2027-04-27", "2027-05-25"]],
   ])("%s from %s", (every, day, change, rule, days) => {

@@ -8,9 +8,12 @@ const calendar = { zone: "Europe/London", bookAhead, now: Date.parse("2027-01-04
 const plan = (rule: string, day = "2027-01-11") =>
   planNewSeries({ day, from: "09:00", to: "10:00", endDay: "", roomId: "", rule }, calendar)
 
-test.each(["2027-01-11", "2028-01-03"])("a weekly series from %s may have the most dates, with default settings", (day) => {
-  expect(plan(`FREQ=WEEKLY;BYDAY=MO;COUNT=${MOST_SERIES_DATES}`, day).value?.dates).toHaveLength(MOST_SERIES_DATES)
-})
+test.each(["2027-01-11", "2028-01-03"])(
+  "a weekly series from %s may have the most dates, with default settings",
+  (day) => {
+    expect(plan(`FREQ=WEEKLY;BYDAY=MO;COUNT=${MOST_SERIES_DATES}`, day).value?.dates).toHaveLength(MOST_SERIES_DATES)
+  },
+)
 
 test.each([
   "FREQ=WEEKLY;BYDAY=MO;COUNT=105",
