@@ -1,4 +1,17 @@
 import { z } from "zod"
+import type { Zone } from "./zoned"
+
+/** A zone in a calendar file. `id`: its TZID, which for an old name is the present one. `text`: its VTIMEZONE. */
+export type ZoneDefinition = {
+  readonly zone: Zone
+  readonly id: string
+  readonly text: string
+  /**
+   * Whether a calendar gets this instant back from its local time. Not if the clocks repeat that time, if a yearly rule cannot say when
+   * they change, or if Node.js has other time zone data. Such a time is written in UTC.
+   */
+  readonly isExactAt: (instant: number) => boolean
+}
 
 const party = z.object({ name: z.string(), email: z.string() })
 
@@ -8,7 +21,6 @@ const entry = { start: z.number(), end: z.number(), title: z.string(), place: z.
 const repetition = z.object({
   rule: z.string(),
   startsLocal: z.string(),
-  lastLocal: z.string(),
   leftOut: z.array(z.string()),
   changed: z.array(z.object({ ...entry, of: z.string() })),
 })
@@ -25,7 +37,8 @@ export const mailedInvitation = z.object({
   series: repetition.optional(),
   cancelled: z.boolean(),
   alarmMinutes: z.number(),
-  organizer: party,
+  /** `sentBy`: the address of the mail, where that is another. */
+  organizer: party.extend({ sentBy: z.string().optional() }),
   attendee: party,
   /** False when no mailbox reads the answers. */
   asksReply: z.boolean().optional(),

@@ -2,7 +2,7 @@ import { ICalAlarmType, ICalCalendar, ICalCalendarMethod, ICalEventStatus, ICalE
 import type { MailedInvitation } from "@/lib/kernel/invitation"
 import { offsetOf } from "@/lib/kernel/zone-offset"
 import type { Zone } from "@/lib/kernel/zoned"
-import { wallDigits, zoneLines } from "./ics-zone"
+import { defineZone } from "./ics-zone"
 
 /** A calendar entry. `uid` never changes; every change raises `sequence` (RFC 5545 §3.8.7.4). */
 export type IcsEntry = {
@@ -110,21 +110,22 @@ function addEntry(calendar: ICalCalendar, entry: IcsEntry) {
   return made
 }
 
-/**
- * A calendar of one entry in the local time of a zone, with the zone's definition. Where clocks are changed during the year it stays
- * in UTC: a definition without the rules for that would be wrong.
- */
-function inLocalTime(calendar: string, { start, end }: IcsEntry, zone: Zone): string {
-  const offset = offsetOf(start.getTime(), zone)
-  const around = [end.getTime(), ...[0, 6].map((month) => Date.UTC(start.getUTCFullYear(), month))]
-  if (around.some((at) => offsetOf(at, zone) !== offset)) return calendar
-  return calendar
-    .replace(/\nDTSTART:\w+/, `\nDTSTART;TZID=${zone}:${wallDigits(start.getTime() + offset)}`)
-    .replace(/\nDTEND:\w+/, `\nDTEND;TZID=${zone}:${wallDigits(end.getTime() + offset)}`)
-    .replace("BEGIN:VEVENT", [...zoneLines(zone, start.getTime(), end.getTime()), "BEGIN:VEVENT"].join("\r\n"))
-}
+const UTC_TIMES = /(?<=\r\n)DTSTART:\w+\r\nDTEND:\w+/g
 
-const YEAR = 366 * 86_400_000
+/** A property with a wall time, which is given as if it were UTC. */
+const localTime = (name: string, zone: Zone, wall: number): string =>
+  `${name};TZID=${defineZone(zone).id}:${new Date(wall).toISOString().replace(/[-:]/g, "").slice(0, 15)}`
+
+const withZone = (calendar: string, zone: Zone): string =>
+  calendar.replace("\r\nBEGIN:VEVENT", `\r\n${defineZone(zone).text}$&`)
+
+/** A calendar of one entry in the local time of a zone, with the zone's definition. It stays in UTC if that could be misread. */
+function inLocalTime(calendar: string, { start, end, zone }: MailedInvitation): string {
+  if (![start, end].every(defineZone(zone).isExactAt)) return calendar
+  const local = (name: string, instant: number): string => localTime(name, zone, instant + offsetOf(instant, zone))
+  const times = `${local("DTSTART", start)}\r\n${local("DTEND", end)}`
+  return withZone(calendar.replace(UTC_TIMES, times), zone)
+}
 
 /** Makes the first entry of a calendar repeat in the local time of a zone, and the others its changed dates (RFC 5545 §3.8.4.4). */
 function repeating(
@@ -132,8 +133,7 @@ function repeating(
   { start, end, zone }: MailedInvitation,
   series: NonNullable<MailedInvitation["series"]>,
 ): string {
-  const local = (name: string, wall: string, later = 0): string =>
-    `${name};TZID=${zone}:${wallDigits(Date.parse(`${wall}Z`) + later)}`
+  const local = (name: string, wall: string, later = 0): string => localTime(name, zone, Date.parse(`${wall}Z`) + later)
   const master = [
     local("DTSTART", series.startsLocal),
     local("DTEND", series.startsLocal, end + offsetOf(end, zone) - start - offsetOf(start, zone)),
@@ -141,20 +141,16 @@ function repeating(
     ...series.leftOut.map((wall) => local("EXDATE", wall)),
   ]
   let nth = -1
-  return calendar
-    .replace(/(?<=\r\n)DTSTART:\w+\r\nDTEND:\w+/g, (times) => {
-      const changed = series.changed[nth++]
-      return (changed ? [local("RECURRENCE-ID", changed.of), times] : master).join("\r\n")
-    })
-    .replace(
-      "\r\nBEGIN:VEVENT",
-      ["", ...zoneLines(zone, start - YEAR, Date.parse(`${series.lastLocal}Z`) + YEAR), "BEGIN:VEVENT"].join("\r\n"),
-    )
+  const entries = calendar.replace(UTC_TIMES, (times) => {
+    const changed = series.changed[nth++]
+    return (changed ? [local("RECURRENCE-ID", changed.of), times] : master).join("\r\n")
+  })
+  return withZone(entries, zone)
 }
 
 /** One entry or series as an invitation, or as its cancellation (RFC 5546 §3.2.2, §3.2.5). */
 export function writeInvitation(invitation: MailedInvitation) {
-  const { zone, organizer, attendee, asksReply = true, series, stamp, start, end, ...rest } = invitation
+  const { organizer, attendee, asksReply = true, series, stamp, start, end, ...rest } = invitation
   const entry = { ...rest, kind: "", stamp: new Date(stamp), start: new Date(start), end: new Date(end) }
   const method = entry.cancelled ? ("CANCEL" as const) : ("REQUEST" as const)
   const calendar = new ICalCalendar({
@@ -170,8 +166,8 @@ export function writeInvitation(invitation: MailedInvitation) {
   }))
   for (const own of [entry, ...changed])
     addEntry(calendar, own)
-      .organizer(party(organizer))
+      .organizer({ ...party(organizer), sentBy: organizer.sentBy })
       .createAttendee({ ...party(attendee), rsvp: asksReply && !entry.cancelled })
   const text = `${textOf(calendar)}\r\n`
-  return { method, content: series ? repeating(text, invitation, series) : inLocalTime(text, entry, zone) }
+  return { method, content: series ? repeating(text, invitation, series) : inLocalTime(text, invitation) }
 }

@@ -13,10 +13,11 @@ import { saveAgendaInput } from "@/lib/workflows/small-meetings/schema/agenda"
 import { saveAgenda } from "@/lib/workflows/small-meetings/store/agenda"
 import { readPastedPlaces } from "@/lib/workflows/unit-table/queries/read"
 import { pdfFile } from "@/tests/store/day/materials/papers"
+import { expanded } from "@/tests/support/calendar-readers"
 import { freshDatabase } from "@/tests/support/database"
 import { NEW_YORK } from "@/tests/support/office-profile"
 import { accepted, refusalOf } from "@/tests/support/small-office"
-import { expanded, weeklyOffice } from "./weekly"
+import { weeklyOffice } from "./weekly"
 
 freshDatabase({ forEachTest: true })
 afterEach(() => {

@@ -19,12 +19,13 @@ import { AS_NEW, previewInput, reviewCorrectionInput } from "@/lib/workflows/sma
 import { setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
 import { approveNotices } from "@/lib/workflows/small-meetings/store/series-announce"
 import { correctDates } from "@/lib/workflows/small-meetings/store/series-change"
+import { expanded } from "@/tests/support/calendar-readers"
 import { freshDatabase } from "@/tests/support/database"
 import { isInstalled } from "@/tests/support/installed"
 import { randomOf } from "@/tests/support/random"
 import { makeUser } from "@/tests/support/sample-event"
 import { accepted, refusalOf } from "@/tests/support/small-office"
-import { expanded, weeklyOffice } from "./weekly"
+import { weeklyOffice } from "./weekly"
 
 freshDatabase({ forEachTest: true })
 afterEach(() => {

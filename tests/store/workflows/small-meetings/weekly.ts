@@ -1,4 +1,3 @@
-import ICAL from "ical.js"
 import { vi } from "vitest"
 import { mailPayload } from "@/lib/core/notices/schema"
 import { clock } from "@/lib/platform/clock"
@@ -20,28 +19,6 @@ import { NEW_YORK } from "@/tests/support/office-profile"
 import { makeUser } from "@/tests/support/sample-event"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
 import { accepted } from "@/tests/support/small-office"
-
-/** Every date of a calendar as ical.js expands it: "start/end title @ place". */
-export function expanded(text) {
-  const calendar = new ICAL.Component(ICAL.parse(text))
-  if (calendar.getFirstPropertyValue("method") === "CANCEL") return []
-  const all = calendar.getAllSubcomponents("vevent")
-  const line = ({ startDate, endDate }, { summary, location }) =>
-    `${startDate.toJSDate().toISOString()}/${endDate.toJSDate().toISOString()} ${summary} @ ${location ?? ""}`
-  return all
-    .filter((entry) => !entry.hasProperty("recurrence-id") && entry.getFirstPropertyValue("status") !== "CANCELLED")
-    .flatMap((entry) => {
-      const event = new ICAL.Event(entry)
-      if (!event.isRecurring()) return line(event, event)
-      const lines = []
-      for (let days = event.iterator(), next = days.next(); next; next = days.next()) {
-        const date = event.getOccurrenceDetails(next)
-        lines.push(line(date, date.item))
-      }
-      return lines
-    })
-    .sort()
-}
 
 /** An office in New York, whose clocks change on 14 March 2027, with two rooms and four colleagues. */
 export async function weeklyOffice(profile = NEW_YORK) {
