@@ -1,4 +1,4 @@
-import { AWAY, DAYS, OF_FLEET, PLACED } from "@/lib/core/contracts/change-kinds"
+import { AWAY, DAYS, OF_FLEET, OF_MEETING, OF_PERSON, PLACED } from "@/lib/core/contracts/change-kinds"
 import type { Noun } from "@/lib/core/contracts/noun"
 import { invitationTables } from "./tables"
 
@@ -10,6 +10,11 @@ export const invitations = {
       kinds: [...AWAY, "added", "regrouped", ...PLACED, "cancelled", "roomLost"],
       tables: "Invitation",
       followedBy: "lib/session/invitations/store/send.ts",
+    },
+    {
+      kinds: [...OF_PERSON, ...OF_MEETING],
+      tables: "UnusedReply",
+      notConcerned: "An answer that was not recorded is shown until an organiser has seen it.",
     },
     { kinds: ["removed"], followedBy: "lib/core/undo-steps/store/remove-rows.ts" },
     { kinds: ["died"], followedBy: "lib/core/notices/store/drain.ts" },

@@ -1,4 +1,4 @@
-import { contact, inEvent, once } from "@/lib/kernel/tables/columns"
+import { contact, inEvent, of, once, personal } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
 export const invitationTables = {
@@ -9,5 +9,15 @@ export const invitationTables = {
       internal: "sequence cancelled timing wording",
       notSearched: "The person's own rows are deleted, and the other rows hold other people's addresses.",
     },
+  ),
+  UnusedReply: localTable(
+    {
+      ...inEvent,
+      participationId: of("Participation"),
+      meetingId: once("Meeting"),
+      email: contact(),
+      comment: personal(),
+    },
+    { internal: "state reason isForSeries recurrenceId receivedAt" },
   ),
 }

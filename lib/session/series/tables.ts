@@ -9,6 +9,6 @@ export const seriesTables = {
   ),
   SeriesInvitation: localTable(
     { seriesId: of("MeetingSeries"), personId: of("Person") },
-    { belongsTo: "office", internal: "id sequence digest" },
+    { belongsTo: "office", internal: "id sequence digest declinedIds" },
   ),
 }

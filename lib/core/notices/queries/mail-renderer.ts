@@ -24,6 +24,13 @@ function contentOfText({ subject, text, pageOf }: MailPayload): MailContent {
   return { locale, title: subject, body: withOwnPage(text, pageOf ?? "", null), button }
 }
 
+/** Calendars offer Yes and No even where no mailbox reads them, so the mail says where those go. */
+function calendarHint({ calendar }: MailPayload, { locale, button }: MailContent): string {
+  if (calendar?.asksReply !== false || calendar.cancelled) return ""
+  const values = { email: calendar.organizer.email, hasLink: String(button !== undefined) }
+  return wordsFor(locale, "notices")("invitation.notRecorded", values)
+}
+
 const brandedBy = ({ brandingOf, eventId }: MailPayload): string => brandingOf ?? eventId
 
 /** Renders these mails of the outbox as they leave, each in the present branding of its event. Callers check permissions. */
@@ -37,10 +44,12 @@ export async function loadMailRenderer(payloads: readonly MailPayload[], tx: Tx 
     const design = designers.get(brandedBy(payload))
     if (!design) throw new Error("The renderer was not loaded for this mail")
     const { subject, text, pageOf = payload.passwordLinkId ?? "", content, calendar } = payload
-    const shown = content ?? contentOfText(payload)
+    const worded = content ?? contentOfText(payload)
+    const hint = calendarHint(payload, worded)
+    const shown = hint ? { ...worded, request: [worded.request, hint].filter(Boolean).join("\n") } : worded
     // A calendar would show the invitation and its session in the file as two entries.
     const others = calendar?.fileUid ? shown.calendar?.filter(({ uid }) => uid !== calendar.fileUid) : undefined
     const designed = design(subject, calendar ? { ...shown, calendar: others } : shown, options)
-    return { ...designed, subject, text: withOwnPage(text, pageOf, options.page ?? null) }
+    return { ...designed, subject, text: withOwnPage(hint ? `${text}\n\n${hint}` : text, pageOf, options.page ?? null) }
   }
 }

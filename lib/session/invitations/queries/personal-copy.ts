@@ -13,4 +13,10 @@ export const personalCopy: PersonalCopy = {
       return [t("sections.invitations"), email, joined(title, cancelled ? t("values.cancelled") : "")]
     })
   },
+  UnusedReply: async ({ ids, t }) =>
+    (await db().unusedReply.findMany({ where: { participationId: { in: ids } } })).map(({ email, comment }) => [
+      t("sections.invitations"),
+      email,
+      comment,
+    ]),
 }

@@ -84,7 +84,7 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
   const contacts = hasGuestList(event) && invitations ? await loadPartyContacts(tx, eventId) : undefined
   const offIds = parts.filter(([, entries]) => entries.some(({ away, removed }) => away || removed)).map(([id]) => id)
   const parties = hasGuestList(event) && offIds.length > 0 ? await loadDeclinedParties(tx, offIds) : undefined
-  const organizer = await loadOrganizer(tx, open.get("mail")?.sign)
+  const organizerFor = await loadOrganizer(tx, event, open)
   const { address } = await loadBranding(event, tx)
   const languageOfPerson = await delegateLanguages(tx, eventId)
   const wording = perLanguage((locale) => ({
@@ -150,7 +150,7 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
           end: line.end.getTime(),
           zone,
           alarmMinutes,
-          organizer,
+          organizer: organizerFor(email),
           attendee: { name, email },
           asksReply: open.has("mailbox"),
         },

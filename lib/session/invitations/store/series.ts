@@ -13,47 +13,19 @@ import { accept } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
+import { defineZone } from "@/lib/platform/ics-zone"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
-import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
-import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { personalEntry, withEventAddress } from "@/lib/session/itineraries/templates/calendar"
 import { type CalendarDate, seriesEntry } from "@/lib/session/series/rules/calendar"
 import { loadOrganizer } from "../queries/organizer"
+import { loadSeriesLines, type SeriesLine } from "../queries/series-lines"
 import { isOff } from "../rules"
 import { dropSeriesEntries, settleEntries } from "./waiting-entries"
 
-/** One person's published line for one date. `hasNotice`: a mail about it has just been written. */
-type Line = Omit<CalendarDate, "entry"> & {
-  readonly personId: string
-  readonly participationId: string
-  readonly eventId: string
-  readonly rule: string
-  readonly hasNotice: boolean
-  readonly entry: ItineraryEntry
-}
-
-async function loadLines(tx: Tx, seriesId: string, address: string, now: Date): Promise<Line[]> {
-  const rows = await tx.$queryRaw<(Omit<Line, "entry"> & { entries: unknown })[]>`
-    SELECT d."startsLocal", d.minutes, d."eventId", s.rule, place."personId", place.id AS "participationId", own.entries,
-      place.id IN (SELECT payload->>'pageOf' FROM "OutboxMessage" WHERE kind = 'notice' AND channel = 'mail' AND "createdAt" = ${now}
-        AND "sentAt" IS NULL AND "failedAt" IS NULL) IS TRUE AS "hasNotice"
-    FROM "SeriesDate" d JOIN "MeetingSeries" s ON s.id = d."seriesId"
-    JOIN LATERAL (SELECT id FROM "PlanVersion" WHERE "eventId" = d."eventId" AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1) v ON true
-    JOIN "Itinerary" own ON own."versionId" = v.id JOIN "Participation" place ON place.id = own."participationId"
-    WHERE d."seriesId" = ${seriesId} ORDER BY d."startsLocal", d.id`
-  // A date stays in the calendar after an apology, because taking that back publishes nothing.
-  return rows.flatMap(({ entries, ...row }) =>
-    withEventAddress(entriesFormat.open(entries), address).map((entry) => ({
-      ...row,
-      entry: { ...entry, away: undefined },
-    })),
-  )
-}
-
 /** Seats and chairs differ from date to date, and would make each an exception. */
-function calendarDate(line: Line, locale: Locale, now: Date): CalendarDate {
+function calendarDate(line: SeriesLine, locale: Locale, now: Date): CalendarDate {
   const plain = { ...line.entry, seat: null, chairText: "" }
   const { start, end, place, text } = personalEntry(line.participationId, plain, now, entryWords(locale))
   const entry = { start: start.getTime(), end: end.getTime(), title: plain.title, place, text }
@@ -67,9 +39,10 @@ async function updateCalendars(tx: Tx, event: EventHead, seriesId: string, now: 
   const sent = new Map((await tx.seriesInvitation.findMany({ where: { seriesId } })).map((row) => [row.personId, row]))
   if (!invitations && !entryInNotice && sent.size === 0) return
   const { address } = await loadBranding(event, tx)
-  const readers = [
-    ...groupedBy(await loadLines(tx, seriesId, address, now), ({ personId }) => personId).values(),
-  ].flatMap((lines) => {
+  const published = (await loadSeriesLines(tx, seriesId, null, now)).flatMap((line) =>
+    withEventAddress([line.entry], address).map((entry) => ({ ...line, entry })),
+  )
+  const readers = [...groupedBy(published, ({ personId }) => personId).values()].flatMap((lines) => {
     const lead = lines.find(({ hasNotice }) => hasNotice) ?? lines.find(({ entry }) => new Date(entry.endsAt) > now)
     return lead && (lead.hasNotice || invitations || sent.has(lead.personId)) ? { lead, lines } : []
   })
@@ -82,7 +55,7 @@ async function updateCalendars(tx: Tx, event: EventHead, seriesId: string, now: 
       eventId,
       some.map(({ lead }) => lead.participationId),
     )
-    const organizer = await loadOrganizer(tx, open.get("mail")?.sign)
+    const organizerFor = await loadOrganizer(tx, { ...event, id: eventId }, open)
     const languageOf = await delegateLanguages(tx, eventId)
     for (const { lead, lines } of some) {
       const { personId, participationId } = lead
@@ -94,7 +67,7 @@ async function updateCalendars(tx: Tx, event: EventHead, seriesId: string, now: 
       const digest = dates.length > 0 ? fingerprint(JSON.stringify(dates)) : ""
       if (digest === (before?.digest ?? "")) continue
       const own = calendarDate(lead, locale, now).entry
-      const entry = entries.get(digest) ?? (digest ? seriesEntry(dates, lead.rule, zone) : own)
+      const entry = entries.get(digest) ?? (digest ? seriesEntry(dates, lead.rule, defineZone(zone)) : own)
       if (digest) entries.set(digest, entry)
       const state = { sequence: (before?.sequence ?? -1) + 1, digest }
       const id = before?.id ?? newId()
@@ -108,8 +81,8 @@ async function updateCalendars(tx: Tx, event: EventHead, seriesId: string, now: 
       const button = pageButton("calendar", participationId, false, t)
       const mail = wordedMail(subject, { locale, title: entry.title, heading: subject, body: "", summary, button })
       const attendee = { name, email }
-      // An answer for all dates would say nothing about any one, so people reply on their page.
-      const head = { uid: feedUid(id), sequence: state.sequence, stamp: now.getTime(), asksReply: false }
+      const organizer = organizerFor(email)
+      const head = { uid: feedUid(id), sequence: state.sequence, stamp: now.getTime(), asksReply: open.has("mailbox") }
       const calendar = { ...entry, ...head, cancelled: !digest, zone, alarmMinutes, organizer, attendee }
       const payload = { ...mail, eventId, name, to: email, pageOf: participationId, calendar }
       mails.push({ kind: "calendar", round, orderKey: id, dedupeKey: `${round}:${id}`, payload })

@@ -24,6 +24,7 @@ import { waiting as meals } from "@/lib/logistics/meals/queries/waiting"
 import { waiting as visits } from "@/lib/logistics/visits/queries/waiting"
 import { waiting as bookings } from "@/lib/schedule/bookings/queries/waiting"
 import { waiting as seating } from "@/lib/seating/queries/waiting"
+import { waiting as invitations } from "@/lib/session/invitations/store/waiting"
 import { waiting as letters } from "@/lib/session/letters/queries/waiting"
 import { waiting as problems } from "@/lib/session/problems/queries/waiting"
 import { waiting as shifts } from "@/lib/session/shifts/queries/waiting"
@@ -53,6 +54,7 @@ export const WAITING: ByNoun<Waiting> = {
   attendance,
   votes,
   "absence-rules": absenceRules,
+  invitations,
   letters,
   duty,
   cars,

@@ -111,7 +111,7 @@ test("finds the note that Google Calendar keeps with the attendee", async () => 
     "END:VEVENT\r\nEND:VCALENDAR",
   ]
   expect(await mail("wang@example.cn", "Declined", calendar.join("\r\n"), "text/calendar")).toMatchObject({
-    reply: { state: "DECLINED", comment: "出差, 周五返回" },
+    replies: [{ state: "DECLINED", comment: "出差, 周五返回" }],
   })
 })
 
