@@ -19,7 +19,7 @@ import { ask } from "@/tests/support/whole-state"
 /** Its office has something in every feed. */
 const RELEASE = "36f3aca5a"
 const { secret, loginName, ids } = accessOf(RELEASE)
-const ADDRESSES = FETCHED.filter((address) => address.endsWith("ics"))
+const ADDRESSES = FETCHED.filter((address) => /\bics$/.test(address))
 
 /** Long enough to be folded, and with each character that must be escaped. */
 const words = { title: "预算, 决算; 一\\二 ".repeat(8).trim(), place: "Room 1, 2nd floor", text: "One\nTwo" }
