@@ -20,7 +20,7 @@ import { KEPT_LIMITS } from "@/lib/core/imports/schema/kept"
 import { MOST_ANSWERS } from "@/lib/core/imports/schema/preview"
 import * as programme from "@/lib/core/meetings/rules/exchange/programme"
 import { MOST_ROWS as MOST_IMPORTED } from "@/lib/core/meetings/rules/import/list"
-import { HOLIDAY_LIMITS } from "@/lib/core/office/schema"
+import { HOLIDAY_LIMITS, MOST_DAYS_BOOKED_AHEAD } from "@/lib/core/office/schema"
 import { NAME_LIMIT } from "@/lib/core/people/schema"
 import { KEPT_ROWS_MB } from "@/lib/core/undo-steps/schema/removed"
 import { MAX_ROW, MAX_SEATS } from "@/lib/core/venues/rules/check/limits"
@@ -329,6 +329,10 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     { input: "An imported ledger of suggestions", rows: n`${REPLY_LIMITS.ledger} items` },
     { input: "A recurring meeting", rows: n`${MOST_SERIES_DATES} dates to come` },
     { input: "A recurring booking", rows: n`${MAX_BOOKED} dates` },
+    {
+      input: "A booking or single meeting, and each date of a recurring one",
+      rows: n`${MOST_DAYS_BOOKED_AHEAD} days ahead, or fewer if “Book ahead at most (days)” is set so`,
+    },
   ],
   Requests: [
     {

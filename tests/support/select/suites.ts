@@ -81,6 +81,7 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/workflows/personal-page/helpers-and-sponsors",
       "journeys/workflows/publishing/releases",
       "journeys/workflows/search/search",
+      "journeys/workflows/small-meetings/joining",
       "journeys/workflows/start/first-hour",
       "journeys/workflows/start/from-files",
       "journeys/workflows/today/today",

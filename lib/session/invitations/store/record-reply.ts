@@ -40,15 +40,15 @@ async function recordAnswer(
   const reason = comment || wordsFor(officeLocale(), "notices")("invitation.declined")
   const fields = answerFields.parse({ answer: isNo ? "LEAVE" : "ATTEND", reason })
   const actor = { kind: "delegate", eventId, participationId, name: person.person.name } as const
-  const said = await sayPresence(
+  const outcome = await sayPresence(
     tx,
     actor,
     person,
     { about: { ...scope, noticeId: null }, fields, seenVersion: null },
     now,
   )
-  if (said.ok && isNo && isWhole) seriesNos.add(said.value.presenceId)
-  return said.ok
+  if (outcome.ok && isNo && isWhole) seriesNos.add(outcome.value.presenceId)
+  return outcome.ok
 }
 
 /** Returns the meetings for which the answer was refused. */

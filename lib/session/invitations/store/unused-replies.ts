@@ -18,12 +18,12 @@ export const keepUnusedReply = (
 ): Promise<void> =>
   transaction(async (tx) => {
     const { participationId } = invitee
-    const held = await tx.$executeRaw`SELECT FROM "Participation" WHERE id = ${participationId} FOR NO KEY UPDATE`
+    const found = await tx.$executeRaw`SELECT FROM "Participation" WHERE id = ${participationId} FOR NO KEY UPDATE`
     // A date that the series no longer has is all that tells the organiser what was meant.
     const day = isForSeries && recurrenceId ? recurrenceId : ""
     const same = { ...invitee, email, state, isForSeries, recurrenceId: day }
     await tx.unusedReply.deleteMany({ where: same })
-    if (held === 0 || (await tx.unusedReply.count({ where: { participationId } })) >= MOST_UNUSED_REPLIES) return
+    if (found === 0 || (await tx.unusedReply.count({ where: { participationId } })) >= MOST_UNUSED_REPLIES) return
     await tx.unusedReply.create({ data: { ...same, comment, reason, receivedAt: now } })
   })
 

@@ -24,11 +24,13 @@ function listOptions(
   isFirst: boolean,
   isLast: boolean,
 ): string[] {
-  const around = all.includes(day) ? [day] : [all.findLast((one) => one < day), all.find((one) => one > day)]
+  const around = all.includes(day)
+    ? [day]
+    : [all.findLast((option) => option < day), all.find((option) => option > day)]
   // The rule is cut to the dates, so nothing lies before the first or after the last.
   const isOutward = all.includes(usualDay) && ((isFirst && day < usualDay) || (isLast && day > usualDay))
-  const cost = (one: string): number => (one === usualDay ? -1 : Math.abs(daysBetween(one, day)))
-  return [...around.filter((one) => one !== undefined), ...(isOutward ? [usualDay] : [])].sort(
+  const cost = (option: string): number => (option === usualDay ? -1 : Math.abs(daysBetween(option, day)))
+  return [...around.filter((option) => option !== undefined), ...(isOutward ? [usualDay] : [])].sort(
     (a, b) => cost(a) - cost(b),
   )
 }

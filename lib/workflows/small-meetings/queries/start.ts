@@ -218,15 +218,6 @@ async function rememberedStart(actor: UserActor, { body, after }: StartAddress):
   return head && startOfBody(actor, head)
 }
 
-/** The number in the directory record that the account is tied to; a further one where the record has none of its own. */
-async function phoneOfAccount({ id }: UserActor): Promise<string> {
-  const person = await db().person.findFirst({
-    where: { users: { some: { id } } },
-    select: { phone: true, otherPhones: { orderBy: { phone: "asc" }, take: 1 } },
-  })
-  return person?.phone || (person?.otherPhones[0]?.phone ?? "")
-}
-
 /** The number beside this contact's name in the newest of the actor's meetings that has the name. */
 async function loadLastPhone({ id: userId }: UserActor, name: string): Promise<string> {
   const last = await db().event.findFirst({
@@ -240,7 +231,7 @@ async function loadLastPhone({ id: userId }: UserActor, name: string): Promise<s
 async function withOwnPhone(actor: UserActor, start: FormStart): Promise<FormStart> {
   // The actor's number must not stand beside a colleague's name.
   if (start.form.contactPhone !== "" || start.form.contactName !== blankForm(actor).contactName) return start
-  const contactPhone = (await loadLastPhone(actor, start.form.contactName)) || (await phoneOfAccount(actor))
+  const contactPhone = await loadLastPhone(actor, start.form.contactName)
   return { ...start, form: { ...start.form, contactPhone } }
 }
 

@@ -7,7 +7,10 @@ import type { Reply } from "./reply-lines"
 import { bearersOf, type Identified, type WrittenPerson } from "./written-people"
 
 /** `isSilent`: the place has a notice, and has not answered it. */
-export type ReplyRow = Pick<PlaceRow, "id" | "unit" | "askedFor" | "name" | "state" | "isUnitPlace" | "inPlaceOf"> & {
+export type ReplyRow = Pick<
+  PlaceRow,
+  "id" | "unit" | "askedFor" | "name" | "state" | "isUnitPlace" | "inPlaceOf" | "hasAccepted"
+> & {
   readonly isSilent: boolean
 }
 

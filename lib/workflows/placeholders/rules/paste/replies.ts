@@ -195,7 +195,8 @@ function proposeLeave(
         name: row.name,
         words,
         options,
-        doubt: holding && doubt === "unit" ? null : (doubt ?? (isSure ? null : "words")),
+        // The pasted text may be older than their yes.
+        doubt: (holding && doubt === "unit" ? null : doubt) ?? (isSure && !row.hasAccepted ? null : "words"),
       })
     }
 }
