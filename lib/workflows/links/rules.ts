@@ -26,7 +26,8 @@ export type ReplyChange = { readonly fact: ReplyFact; readonly before?: ReplyFac
 
 export function findReplyChanges(before: readonly ReplyFact[], after: readonly ReplyFact[]): ReplyChange[] {
   const byKey = (facts: readonly ReplyFact[]) => new Map(facts.map((fact) => [fact.key, fact]))
-  const [was, is] = [byKey(before), byKey(after)]
+  const was = byKey(before)
+  const is = byKey(after)
   return [...byKey([...before, ...after])]
     .map(([key, fact]) => ({ fact, before: was.get(key), after: is.get(key) }))
     .filter(({ before, after }) => before?.state !== after?.state || before?.text !== after?.text)

@@ -54,7 +54,8 @@ async function report(tx: Tx, holder: DelegateActor, changes: readonly ReplyChan
   const event = (await eventFor(THE_PROGRAM, eventId, tx))?.event
   // Nobody should have to ring an attendee about their own reply.
   if (!event || !people.some(({ route }) => hasOpenChannel(open, route))) return
-  const [first, again] = [`links:reply-${id}:`, `links:reply-again-${id}:`]
+  const first = `links:reply-${id}:`
+  const again = `links:reply-again-${id}:`
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${first}))`
   const recent = await tx.outboxMessage.findFirst({
     where: { dedupeKey: { startsWith: first }, createdAt: { gt: subMinutes(now, QUIET_MINUTES) } },
