@@ -120,8 +120,8 @@ it("a job does not repeat a reminder that went after the backup, but sends the n
   await tell(-24 * 60)
   await received(-24 * 60)
   await backUp()
-  await asJob(() => tell(0))
-  expect(await received(0)).toBe(2)
+  await asJob(() => tell(30))
+  expect(await received(30)).toBe(2)
   await restore()
   await huiwu("outbox", "send")
 
