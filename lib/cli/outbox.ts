@@ -9,9 +9,9 @@ import { options, UsageError } from "./options"
 
 const USAGE = "huiwu outbox [send | discard-old | discard-all]"
 
-function describe(held: Held, locale: Locale): string {
+function describe(backlog: Held, locale: Locale): string {
   const t = wordsFor(locale, "channels")
-  const groups = held.groups.map(({ count, channel, subject, isOld }) =>
+  const groups = backlog.groups.map(({ count, channel, subject, isOld }) =>
     [
       String(count).padStart(6),
       channel === "webhook" ? t("restore.webhook") : t(`kinds.${channel}`),
@@ -21,9 +21,9 @@ function describe(held: Held, locale: Locale): string {
   )
   return [
     t("restore.title"),
-    t("restore.backup", { time: held.backupMadeAt.toISOString() }),
-    held.knowsSent ? t("restore.alreadySent", { count: held.alreadySent }) : t("restore.sentUnknown"),
-    t("restore.waiting", { count: held.count }),
+    t("restore.backup", { time: backlog.backupMadeAt.toISOString() }),
+    backlog.knowsSent ? t("restore.alreadySent", { count: backlog.alreadySent }) : t("restore.sentUnknown"),
+    t("restore.waiting", { count: backlog.count }),
     ...groups,
     "",
     ...resumeInput.shape.decision.options.map(
@@ -44,9 +44,9 @@ export async function run(argv: string[]): Promise<number> {
       const { OPERATOR } = await import("./account")
       const { heldFor } = await import("@/lib/workflows/restore/queries/held")
       const { resumeSending } = await import("@/lib/workflows/restore/store/resume")
-      const held = await heldFor(OPERATOR)
-      if (held && !asked) return console.log(bilingual(describe(held, "zh-CN"), describe(held, "en")))
-      const done = held && asked && (await resumeSending(OPERATOR, asked, clock.now()))
+      const backlog = await heldFor(OPERATOR)
+      if (backlog && !asked) return console.log(bilingual(describe(backlog, "zh-CN"), describe(backlog, "en")))
+      const done = backlog && asked && (await resumeSending(OPERATOR, asked, clock.now()))
       const say = (locale: Locale): string =>
         done?.ok
           ? wordsFor(locale, "channels")("restore.resumed", done.value)

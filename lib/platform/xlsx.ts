@@ -6,8 +6,6 @@ import { storableTable } from "./xlsx/storable-table"
 import { readText } from "./xlsx/text"
 import { readWorkbook } from "./xlsx/workbook"
 import { readWorksheet } from "./xlsx/worksheet"
-import type { SheetToWrite } from "./xlsx/write"
-import { looksLikeFormula } from "./xlsx/write-cells"
 import { openZip, type Zip } from "./xlsx/zip"
 
 export type { ReadRefusal } from "./xlsx/limits"
@@ -92,16 +90,6 @@ export async function readDocumentLines({ bytes }: SpreadsheetFile): Promise<Out
     if (error instanceof Unreadable) return refuse(error.refusal)
     throw error
   }
-}
-
-/** Writes one table as .csv: UTF-8 with a byte order mark (for Excel), CRLF, an apostrophe before what looks like a formula: it has no formats. */
-export function writeCsv({ columns, rows }: Omit<SheetToWrite, "name">): Buffer {
-  const field = (value: string | number | null): string => {
-    const text = typeof value === "string" && looksLikeFormula(value) ? `'${value}` : String(value ?? "")
-    return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
-  }
-  const lines = [columns.map((column) => column.header), ...rows].map((row) => row.map(field).join(","))
-  return Buffer.from(`\ufeff${lines.join("\r\n")}\r\n`, "utf8")
 }
 
 /** The same files as lines of text, with tabs between cells and without blank lines. A Word file keeps the paragraphs around its tables. */

@@ -6,7 +6,7 @@ import { type ReactNode, useEffect, useState } from "react"
 import { instantIn } from "@/components/session/itinerary/publish-dialog"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
-import { Callout, Panel } from "@/components/ui/panel"
+import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import { ZonedDayAndTimeField } from "@/components/ui/zoned-time-field"
 import type { AudienceChoices } from "@/lib/core/notices/queries/audience-choices"
@@ -15,6 +15,7 @@ import type { DryRun } from "@/lib/core/notices/store/rounds"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { AudienceFields } from "./audience-fields"
 import { DryRunButton } from "./dry-run-button"
+import { MailLimitNote } from "./over-limit"
 import { selectedForNotice } from "./selected-people"
 import { SelectedReaders } from "./selected-readers"
 import type { SendAction } from "./types"
@@ -45,7 +46,6 @@ export function NoticeForm({
   preview: (input: NoticeInput) => ReactNode
 }) {
   const t = useTranslations("notices")
-  const channels = useTranslations("channels")
   const router = useRouter()
   const [title, setTitle] = useState("")
   const [body, setBody] = useState("")
@@ -138,11 +138,7 @@ export function NoticeForm({
             <AudienceFields choices={choices} audience={audience} onChange={setAudience} />
           )}
         </Panel>
-        {choices.mailLimit ? (
-          <Callout tone="amber" title={channels("dailyLimit.left", choices.mailLimit)}>
-            {channels("dailyLimit.rest")}
-          </Callout>
-        ) : null}
+        <MailLimitNote limit={choices.mailLimit} />
         <div className="flex gap-2">
           <Button type="submit" tone="primary" busy={action.busy} disabled={!ready}>
             {t("new.send")}

@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import type { OverLimit } from "@/lib/core/notices/queries/daily-limit"
+import type { OverLimit } from "@/lib/core/notices/schema/daily-limit"
 import type { SendingChannel } from "@/lib/kernel/channels"
 import type { Consequences } from "@/lib/kernel/editing"
 import { proposeInput, publishDraftInput } from "@/lib/session/itineraries/schema"

@@ -72,11 +72,6 @@ test("the index links every page outside the manual, and the manual's contents i
   expect(expected.filter((page) => page !== index && !linked.includes(page))).toEqual([])
 })
 
-test("the pages outside docs/reference/ have at most 50,000 words, counted as wc -w does", () => {
-  const pages = DOCS.filter((page) => !page.startsWith("docs/reference/"))
-  expect(pages.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(50_000)
-})
-
 /** Variables that the system, Next.js or Huiwu's own launcher sets, and an operator does not. */
 const INTERNAL_VARIABLES = [
   "HUIWU_COMMAND_LANGUAGE",

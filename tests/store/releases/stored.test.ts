@@ -243,7 +243,7 @@ describe.each(releasesAfter("e991d55"))("the event files of %s", (release) => {
     it.each(DEMO_FILES)("include %s, which is imported with all its rows", async (name) => {
       await emptyDatabase()
       const lost = await lostByImport(fileOf(release, name))
-      // A file names the venue's picture, but does not contain it. assembly.test.ts checks what becomes of passcodes in remarks.
+      // A file names the venue's picture, but does not contain it. conference.test.ts checks what becomes of passcodes in remarks.
       expect(lost.filter((change) => !/\.floorPlan\.picture was |\.note was ".*Passcode: /.test(change))).toEqual([])
     })
 })

@@ -58,7 +58,7 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   "0138": { "PlanVersion.snapshotStamp": null },
 }
 
-/** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/assembly.test.ts checks what they become. */
+/** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/conference.test.ts checks what they become. */
 const REWRITTEN: Readonly<Record<string, RegExp>> = { "0138": /Passcode: / }
 
 export const isRewrittenSince = (schema: string, cell: string): boolean =>

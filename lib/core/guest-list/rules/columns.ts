@@ -133,7 +133,7 @@ export function questionColumn(
         question.options.some((option) => option.id === value && option.isCancelled),
       )
       const waiting = own.find(({ isWaiting, value }) => isWaiting && values.includes(value))
-      const held = waiting && heldUntil(attendee, waiting)
+      const kept = waiting && heldUntil(attendee, waiting)
       const position = (demands.get(waiting?.value ?? "")?.waiting.indexOf(waiting?.id ?? "") ?? -1) + 1
       return {
         values,
@@ -141,8 +141,8 @@ export function questionColumn(
         ...(counted.length !== values.length && { filters: counted }),
         ...(own.some(({ isExcused }) => isExcused) && { note: t("places.excused") }),
         ...(position > 0 && {
-          note: held
-            ? t("places.waitingWith", { position, title: valuesText(question, [held.value], t) })
+          note: kept
+            ? t("places.waitingWith", { position, title: valuesText(question, [kept.value], t) })
             : t("places.waiting", { position }),
         }),
         ...(cancelled.length > 0 && {

@@ -16,17 +16,17 @@ export function findExchanges(before: Attendee, wanted: Wanted, question: Questi
     !optionOf(value)?.isCancelled &&
     (daysOf(value).length === 0 || daysOf(value).some((day) => !droppedDays.includes(day)))
   const own = before.answers.filter(({ questionId }) => questionId === question.id)
-  const free = new Set(own.filter((held) => !held.isWaiting && !values.includes(held.value) && isStillOfUse(held)))
-  const pair = (value: string, fits: (held: Answer) => boolean): void => {
-    const held = exchanges.has(value) ? undefined : [...free].find(fits)
-    if (held && free.delete(held)) exchanges.set(value, held)
+  const free = new Set(own.filter((kept) => !kept.isWaiting && !values.includes(kept.value) && isStillOfUse(kept)))
+  const pair = (value: string, fits: (kept: Answer) => boolean): void => {
+    const kept = exchanges.has(value) ? undefined : [...free].find(fits)
+    if (kept && free.delete(kept)) exchanges.set(value, kept)
   }
   for (const { value, replacesId } of own) if (values.includes(value)) pair(value, ({ id }) => id === replacesId)
   // A place that was kept for a wait that ends here is kept for the next one.
   const added = values.filter(
     (value) => own.every((answer) => answer.value !== value) && optionOf(value)?.places !== null,
   )
-  for (const value of added) pair(value, (held) => daysOf(held.value).some((day) => daysOf(value).includes(day)))
+  for (const value of added) pair(value, (kept) => daysOf(kept.value).some((day) => daysOf(value).includes(day)))
   for (const value of added) pair(value, () => true)
   return exchanges
 }

@@ -4,12 +4,7 @@ import { limitsOf } from "@/lib/kernel/channel-limits"
 import type { SendingChannel } from "@/lib/kernel/channels"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
-
-/** `left`: what remains once the waiting messages have gone. It is negative when they exceed the limit. */
-export type DailyLimit = { readonly perDay: number; readonly left: number }
-
-/** `count` messages of a round have to wait for a channel's limit. */
-export type OverLimit = { readonly channel: SendingChannel; readonly perDay: number; readonly count: number }
+import type { DailyLimit, OverLimit } from "../schema/daily-limit"
 
 /** How much of its limit for 24 hours a channel has left. Null when it is off or has no limit. */
 export async function loadDailyLimit(tx: Tx, channel: SendingChannel): Promise<DailyLimit | null> {

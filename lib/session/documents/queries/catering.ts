@@ -1,24 +1,14 @@
 import { eventTraits } from "@/lib/core/events/rules/assembly"
-import { loadMeals } from "@/lib/core/guest-list/queries/meals"
-import { listedPeople } from "@/lib/core/people/queries/participants"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
-import type { ListedPerson } from "@/lib/core/people/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept } from "@/lib/kernel/outcome"
-import { db, type Tx } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { cateringList, withLateGuests } from "../rules/catering"
 import { printedFormat } from "../schema/printed"
+import { loadDiners, type People } from "./diners"
 import { type PlanToPrint, planToPrint } from "./plan"
-
-type People = readonly (ListedPerson & { readonly meal?: string })[]
-
-/** The people of an event with their needs, and with the dish that they have chosen for a session. Callers check permissions. */
-export async function loadDiners(eventId: string, meetingId: string, tx: Tx = db()): Promise<People> {
-  const meals = await loadMeals(tx, eventId, meetingId)
-  return (await listedPeople(eventId, tx)).map((person) => Object.assign(person, { meal: meals.get(person.id) }))
-}
 
 /** One hash of the whole list, whatever language it is printed in. Null when the plan has no such meeting. */
 export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, people: People): string | null {

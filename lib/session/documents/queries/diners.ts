@@ -1,9 +1,18 @@
-import { loadMealQuestionIds } from "@/lib/core/guest-list/queries/meals"
+import { loadMealQuestionIds, loadMeals } from "@/lib/core/guest-list/queries/meals"
+import { listedPeople } from "@/lib/core/people/queries/participants"
 import { needsFrom } from "@/lib/core/people/rules/needs"
-import type { Tx } from "@/lib/platform/db"
+import type { ListedPerson } from "@/lib/core/people/schema"
+import { db, type Tx } from "@/lib/platform/db"
 import { dietBeyondDish } from "../rules/catering"
 import type { Diner } from "../schema/dinner"
-import { loadDiners } from "./catering"
+
+export type People = readonly (ListedPerson & { readonly meal?: string })[]
+
+/** The people of an event with their needs, and with the dish that they have chosen for a session. Callers check permissions. */
+export async function loadDiners(eventId: string, meetingId: string, tx: Tx = db()): Promise<People> {
+  const meals = await loadMeals(tx, eventId, meetingId)
+  return (await listedPeople(eventId, tx)).map((person) => Object.assign(person, { meal: meals.get(person.id) }))
+}
 
 /** Today's meals and needs by participation id, for the marks on a session's papers. Callers check permissions. */
 export async function loadMarkedDiners(eventId: string, meetingId: string, tx: Tx): Promise<Map<string, Diner>> {

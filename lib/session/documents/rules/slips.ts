@@ -60,7 +60,9 @@ function slipEntries(paper: Paper): (id: string) => (Omit<Row, "time"> & { start
   const placeOf = ({ venue, room }: { venue: string; room: string }): string =>
     venues.size > 1 && !room.startsWith(venue) ? t("room", { venue, room }) : room
   const barred = new Map(plan.meetings.map((meeting) => [meeting.id, absencesOf(paper, meeting).barredIds]))
-  const [onLeave, openToAll, online] = [t("signIn.onLeave", assemblyOn(paper)), t("openToAll"), t("online")]
+  const onLeave = t("signIn.onLeave", assemblyOn(paper))
+  const openToAll = t("openToAll")
+  const online = t("online")
   return (id) =>
     (itineraries.get(id) ?? [])
       .filter((entry) => !entry.cancelled)

@@ -1,22 +1,20 @@
 import ExcelJS from "exceljs"
 import { describe, expect, it } from "vitest"
-import { readTables, writeCsv, writeWorkbook } from "@/lib/platform/xlsx"
+import { readTables, writeWorkbook } from "@/lib/platform/xlsx"
 import { openZip } from "@/lib/platform/xlsx/zip"
 
 const dangerous = ['=HYPERLINK("http://x")', "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", " =1", "＝1"]
 
 describe("exports", () => {
-  it("guard text a spreadsheet would take for a formula, in both formats", async () => {
+  it("guard text a spreadsheet would take for a formula", async () => {
     const rows = dangerous.map((text) => [text])
     const book = await readTables({
       name: "a.xlsx",
       bytes: await writeWorkbook([{ name: "表", columns: [{ header: "x" }], rows }]),
     })
-    const csv = writeCsv({ columns: [{ header: "x" }], rows }).toString("utf8")
     if (!book.ok) throw new Error(book.refusal.code)
     const cells = book.value[0]?.rows.slice(1).map((row) => row[0])
     expect(cells).toEqual(dangerous)
-    for (const line of csv.split("\r\n").slice(1, 3)) expect(line).toMatch(/^"?'/)
   })
 
   it("mark such text, and no other, so that editing the cell leaves it text", async () => {
@@ -47,8 +45,6 @@ describe("exports", () => {
     if (!outcome.ok) throw new Error(outcome.refusal.code)
     expect(outcome.value.map((table) => table.sheet)).toEqual(["代表 名单 2", "代表 名单 2 2"])
     expect(outcome.value[0]?.rows).toEqual([["姓名", "序号", "备注", "手机"], ...rows])
-    const csv = await readTables({ name: "a.csv", bytes: writeCsv({ columns, rows }) })
-    expect(csv.ok && csv.value[0]?.rows[2]).toEqual(["欧阳志远", "2.5", 'a,b\n"c"', "𬱖"])
   })
 
   it("are ready to print: A4, one page wide, with title, heads, page numbers and author", async () => {

@@ -146,7 +146,7 @@ describe("charts and lists printed before the change", () => {
       record(newer, "seat-chart"),
       record({ ...before, section: "1" }, "seat-chart"),
     ]
-    const stale = staleSheets(records, (_, section) => (section === "" ? newer.seats : [["b", "李萌", "1排9座"]]))
+    const stale = staleSheets(records, (_, { section }) => (section === "" ? newer.seats : [["b", "李萌", "1排9座"]]))
     expect(stale.map(({ print, people, earlier }) => [print.id, people, earlier])).toEqual([[records[2]?.id, 2, 0]])
     const all = staleSheets(records.slice(0, 2), () => before.seats)
     expect(all.map(({ people, earlier }) => [people, earlier])).toEqual([[1, 1]])

@@ -22,9 +22,9 @@ export async function generateMetadata() {
 export default async function AfterRestorePage() {
   const [actor, t, locale] = await Promise.all([requireActor(), getTranslations("channels"), currentLocale()])
   if (!mayEditOffice(actor)) notFound()
-  const held = await heldFor(actor)
+  const backlog = await heldFor(actor)
   const moment = (at: Date): string => momentLabel(at, officeZone(), locale)
-  if (!held)
+  if (!backlog)
     return (
       <>
         <PageHead title={t("restore.page")} />
@@ -33,15 +33,17 @@ export default async function AfterRestorePage() {
         </Panel>
       </>
     )
-  const waiting = t("restore.waiting", { count: held.count })
+  const waiting = t("restore.waiting", { count: backlog.count })
   return (
     <>
-      <PageHead title={t("restore.page")} lead={t("restore.backup", { time: moment(held.backupMadeAt) })} />
+      <PageHead title={t("restore.page")} lead={t("restore.backup", { time: moment(backlog.backupMadeAt) })} />
       <div className="flex flex-col gap-4">
         <Callout tone="amber" title={t("restore.title")}>
           <ul className="mt-0 mb-3 list-disc pl-5">
-            <li>{held.knowsSent ? t("restore.alreadySent", { count: held.alreadySent }) : t("restore.sentUnknown")}</li>
-            <li>{t("restore.erasedAgain", { count: held.erasedAgain })}</li>
+            <li>
+              {backlog.knowsSent ? t("restore.alreadySent", { count: backlog.alreadySent }) : t("restore.sentUnknown")}
+            </li>
+            <li>{t("restore.erasedAgain", { count: backlog.erasedAgain })}</li>
             <li>{t("restore.checkAccess")}</li>
           </ul>
           <div className="flex flex-wrap gap-2">
@@ -62,7 +64,7 @@ export default async function AfterRestorePage() {
             label={waiting}
             columns={COLUMNS.map((column) => t(`restore.columns.${column}`))}
             empty={t("restore.noneWaiting")}
-            rows={held.groups.map(({ subject, channel, count, writtenAt, isOld }) => ({
+            rows={backlog.groups.map(({ subject, channel, count, writtenAt, isOld }) => ({
               key: `${channel} ${isOld} ${subject}`,
               cells: [
                 subject || "—",

@@ -56,6 +56,104 @@ function hostNamedIn({ write: { values } }: PlannedPerson, row?: RowAnswers): st
   return partner ?? hostInGuestName(values.name)
 }
 
+const headingOf = (columns: readonly AnswerColumn[], wanted: string): string =>
+  columns.find(({ use }) => use === wanted)?.heading ?? ""
+
+/** One row's person. `earlier`: what the last file said of them. `found` collects what this one changes. */
+type RowContext = Pick<Stored, "entered" | "filed"> & {
+  readonly person: PlannedPerson
+  readonly before: Attendee | undefined
+  readonly earlier: Readonly<Record<string, string | undefined>>
+  readonly found: PersonAnswers
+}
+
+type IsNews = (
+  key: string,
+  values: readonly string[],
+  stored: readonly string[],
+  change: Change,
+  given: Given,
+) => boolean
+
+/** Decides for one cell whether it changes the stored answer, and notes that in the preview. */
+const newsFinder =
+  ({ person, before, earlier, found, entered, filed }: RowContext): IsNews =>
+  (key, values, stored, change, { who, answer = "", heading, ...about }) => {
+    const text = textOf(values)
+    const isRepeated = text === (earlier[key] ?? "")
+    if (!isRepeated) found.inFile[key] = text
+    // An answer without any origin, as in an event file, was entered if the last file had another.
+    const isUnexplained = who && !filed.get(who.id)?.includes(answer) && textOf(stored) !== (earlier[key] ?? "")
+    const origin = entered.get(who?.id ?? "")?.[answer] ?? about.origin ?? (isUnexplained ? UNKNOWN_ORIGIN : undefined)
+    if (areSame(values, stored) || (isRepeated && (!origin || text === ""))) return false
+    if (origin && !replacesEntered(person, change, origin, heading)) {
+      // The file's value was not taken, so an emptied cell is asked about again.
+      delete found.inFile[key]
+      return false
+    }
+    if (before) person.shown.push(change)
+    return true
+  }
+
+/** Compares a person's own reply, days and answers to questions. */
+function compareOwnAnswers(
+  row: RowAnswers,
+  columns: readonly AnswerColumn[],
+  event: EventAsks,
+  context: RowContext,
+): void {
+  const { before, found, entered } = context
+  const isNews = newsFinder(context)
+  const tickets = columns.find(({ use }) => use === "days")
+  const given = (reply = "NONE"): string[] => (reply === "NONE" ? [] : [reply])
+  const ofReply = (to: Reply): Change => ({
+    label: word("columns.reply"),
+    from: word(`reply.${before?.reply ?? "NONE"}`),
+    to: word(`reply.${to}`),
+  })
+  // A guest without a reply of their own has their host's.
+  const hostReply =
+    before?.followsHost && before.reply !== "COMING" ? entered.get(before.guestOfId ?? "")?.reply : undefined
+  const hasOwnReply = !before?.followsHost || entered.get(before.id)?.reply !== undefined
+  const replied = {
+    who: hasOwnReply ? before : undefined,
+    answer: "reply",
+    origin: hostReply,
+    heading: headingOf(columns, "reply"),
+  }
+  if (row.reply && isNews("reply", given(row.reply), given(before?.reply), ofReply(row.reply), replied))
+    found.reply = row.reply
+  const coming = (absent: readonly string[] = []): string =>
+    event.days.flatMap(({ iso }) => (absent.includes(iso) ? [] : iso)).join(" ")
+  const ofDays = { label: word("columns.days"), from: coming(before?.absentDays), to: coming(row.absentDays) }
+  if (
+    row.absentDays &&
+    isNews("days", row.absentDays, before?.absentDays ?? [], ofDays, {
+      who: before,
+      answer: "days",
+      heading: headingOf(columns, "days"),
+    })
+  )
+    found.absentDays = row.absentDays
+  if (tickets && found.inFile.days) found.inFile.daysHeading = tickets.heading
+  for (const { heading, question, use } of columns) {
+    const labels = row.answers[heading]
+    const stored = labelsOf(before, question)
+    const text = (own: readonly string[]): Shown => (use === "YES_NO" && own[0] ? word(own[0]) : own.join("; "))
+    if (
+      labels &&
+      isNews(
+        `answer ${heading}`,
+        labels,
+        stored,
+        { label: heading, from: text(stored), to: text(labels) },
+        { who: before, answer: question?.id, heading },
+      )
+    )
+      found.answers[heading] = labels
+  }
+}
+
 /**
  * Finds what the file changes, and adds that to the people's preview. A file changes what a file gave, where the last one had another
  * value. What somebody entered stays, unless the user chooses the file's. A cell that no file has filled says nothing.
@@ -72,86 +170,17 @@ export function compareAnswers(
   const brought = groupedBy(people.keys(), (at) => rowOf(hostNamedIn(people[at] as PlannedPerson, rows[at]))[0])
   const invited = groupedBy(people.keys(), (at) => rowOf(rows[at]?.host ?? "")[0])
   const listedNames = new Set(attendees.filter(({ guestOfId }) => !guestOfId).map(({ name }) => name))
-  const tickets = columns.find(({ use }) => use === "days")
   const partnersOf = findPartners(attendees)
   const inParty = new Set<number>()
   return rows.map((row, at) => {
     const person = people[at] as PlannedPerson
-    const { write, shown } = person
+    const { write } = person
     const before = known.get(write.listed?.id ?? "")
     const earlier: Readonly<Record<string, string | undefined>> = imported.get(write.listed?.id ?? "") ?? {}
     const found: PersonAnswers = { inFile: {}, answers: {} }
-    const headingOf = (...uses: string[]): string => columns.find(({ use }) => uses.includes(use))?.heading ?? ""
-    function isNews(
-      key: string,
-      values: readonly string[],
-      stored: readonly string[],
-      change: Change,
-      { who, answer = "", heading, ...about }: Given,
-    ): boolean {
-      const text = textOf(values)
-      const isRepeated = text === (earlier[key] ?? "")
-      if (!isRepeated) found.inFile[key] = text
-      // An answer without any origin, as in an event file, was entered if the last file had another.
-      const isUnexplained = who && !filed.get(who.id)?.includes(answer) && textOf(stored) !== (earlier[key] ?? "")
-      const origin =
-        entered.get(who?.id ?? "")?.[answer] ?? about.origin ?? (isUnexplained ? UNKNOWN_ORIGIN : undefined)
-      if (areSame(values, stored) || (isRepeated && (!origin || text === ""))) return false
-      if (origin && !replacesEntered(person, change, origin, heading)) {
-        // The file's value was not taken, so an emptied cell is asked about again.
-        delete found.inFile[key]
-        return false
-      }
-      if (before) shown.push(change)
-      return true
-    }
-    const given = (reply = "NONE"): string[] => (reply === "NONE" ? [] : [reply])
-    const ofReply = (to: Reply): Change => ({
-      label: word("columns.reply"),
-      from: word(`reply.${before?.reply ?? "NONE"}`),
-      to: word(`reply.${to}`),
-    })
-    // A guest without a reply of their own has their host's.
-    const hostReply =
-      before?.followsHost && before.reply !== "COMING" ? entered.get(before.guestOfId ?? "")?.reply : undefined
-    const hasOwnReply = !before?.followsHost || entered.get(before.id)?.reply !== undefined
-    const replied = {
-      who: hasOwnReply ? before : undefined,
-      answer: "reply",
-      origin: hostReply,
-      heading: headingOf("reply"),
-    }
-    if (row.reply && isNews("reply", given(row.reply), given(before?.reply), ofReply(row.reply), replied))
-      found.reply = row.reply
-    const coming = (absent: readonly string[] = []): string =>
-      event.days.flatMap(({ iso }) => (absent.includes(iso) ? [] : iso)).join(" ")
-    const ofDays = { label: word("columns.days"), from: coming(before?.absentDays), to: coming(row.absentDays) }
-    if (
-      row.absentDays &&
-      isNews("days", row.absentDays, before?.absentDays ?? [], ofDays, {
-        who: before,
-        answer: "days",
-        heading: headingOf("days"),
-      })
-    )
-      found.absentDays = row.absentDays
-    if (tickets && found.inFile.days) found.inFile.daysHeading = tickets.heading
-    for (const { heading, question, use } of columns) {
-      const labels = row.answers[heading]
-      const stored = labelsOf(before, question)
-      const text = (own: readonly string[]): Shown => (use === "YES_NO" && own[0] ? word(own[0]) : own.join("; "))
-      if (
-        labels &&
-        isNews(
-          `answer ${heading}`,
-          labels,
-          stored,
-          { label: heading, from: text(stored), to: text(labels) },
-          { who: before, answer: question?.id, heading },
-        )
-      )
-        found.answers[heading] = labels
-    }
+    const context = { person, before, earlier, found, entered, filed }
+    const isNews = newsFinder(context)
+    compareOwnAnswers(row, columns, event, context)
     // Somebody who has a row of their own is no further person. Without an address of their own, they join the party.
     const mayHost = !row.host && !before?.guestOfId
     const ownGuests = (mayHost ? (invited.get(at) ?? []) : []).slice(0, GUEST_LIST_LIMITS.guests)
@@ -187,7 +216,7 @@ export function compareAnswers(
       inCell(marked(party.filter((name) => !withRows.includes(name)))) !== inCell(earlier.guests?.split("\n") ?? [])
     const ofParty = {
       origin: entered.get(before?.id ?? "")?.guests ?? (isEdited ? UNKNOWN_ORIGIN : undefined),
-      heading: headingOf("guests"),
+      heading: headingOf(columns, "guests"),
     }
     if (speaksOfGuests && !before?.guestOfId && isNews("guests", marked(names), marked(party), ofGuests, ofParty))
       found.guests = names

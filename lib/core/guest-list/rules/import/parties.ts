@@ -117,7 +117,8 @@ export function compareParties(file: File, stored: Stored): PartnerChange[] {
     const partnersAfter = findPartners(relink(members, changes))
     return file.people.flatMap((person, at) => {
       const id = members[at]?.id ?? ""
-      const [before, after] = [partnersBefore(id), partnersAfter(id)]
+      const before = partnersBefore(id)
+      const after = partnersAfter(id)
       const keepsAll = before.every((partner) => after.some((other) => other.id === partner.id))
       if (keepsAll && before.length === after.length) return []
       const [from = "", to = ""] = [before, after].map((partners) => partners.map(({ name }) => name).join("; "))
