@@ -8,6 +8,7 @@ import { REPLY_LIMITS } from "@/lib/deputies/replies/schema/kinds"
 import { splitNames } from "@/lib/deputies/suggestions/rules/names"
 import { ITEM_LIMITS } from "@/lib/deputies/suggestions/schema/item"
 import { pastedAsBlocks } from "@/lib/follow-up/minutes/rules/pasted"
+import { LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { pastedPeople } from "@/lib/logistics/visits/rules/pasted-people"
 import { addPeopleInput } from "@/lib/logistics/visits/schema/inputs"
 import { readInput } from "@/lib/platform/input"
@@ -157,6 +158,7 @@ export const PASTE_READERS = {
   "names of a quick chart": { ...limitOf(quickChartInput, "names"), read: (text) => readPastedNames(text) },
   "guests of a visit": { ...limitOf(addPeopleInput, "names"), read: pastedPeople },
   "units of a group": { ...limitOf(unitGroupInput, "pasted"), read: (text) => findPastedUnits(text, UNITS, new Map()) },
+  "invitation to a video meeting": { ...short(LONGEST_INVITATION), read: (text) => readInvitation(text, "GB") },
   "holiday notice": {
     ...limitOf(noticeInput, "text"),
     read: (text) => readHolidayNotice(`2027年部分节假日安排 一、元旦：${text}`, 2026),

@@ -6,6 +6,7 @@ import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { TextField } from "@/components/ui/field"
 import {
+  editJoinDetails,
   filledJoinDetails,
   hasJoinDetails,
   JOIN_FIELDS,
@@ -17,6 +18,7 @@ import {
 } from "@/lib/kernel/joining/details"
 import { type Invitation, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { classifyLink } from "@/lib/kernel/joining/links"
+import { officeProfile } from "@/lib/kernel/office-profile"
 
 const MOST_CHOICES = 10
 
@@ -50,7 +52,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
 
   const takeInvitation = (event: ClipboardEvent): void => {
     const text = readClipboard(event)
-    const invitation = text.length > LONGEST_INVITATION ? "tooLong" : readInvitation(text)
+    const invitation = text.length > LONGEST_INVITATION ? "tooLong" : readInvitation(text, officeProfile().country)
     const isPlain = !/\s/.test(event.clipboardData.getData("text").trim())
     // A part of a link, or one that is known not to open a meeting, is pasted as it is.
     if (isPlain && (invitation === "tooLong" || !invitation.details.joinUrl)) {
@@ -103,7 +105,10 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       {hasJoinDetails(details) || lastLink.current ? (
         <>
           <TextField {...bind("joinNumber")} />
-          <TextField {...bind("joinPasscode")} />
+          <TextField
+            {...bind("joinPasscode")}
+            onChange={({ target }) => onChange(editJoinDetails(details, { joinPasscode: target.value }))}
+          />
           <TextField {...bind("joinDialIn")} className="sm:col-span-2" />
         </>
       ) : null}

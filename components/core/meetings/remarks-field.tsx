@@ -10,6 +10,7 @@ import {
   type SomeJoinDetails,
 } from "@/lib/kernel/joining/details"
 import { extractJoinDetails, LONGEST_INVITATION } from "@/lib/kernel/joining/invitation"
+import { officeProfile } from "@/lib/kernel/office-profile"
 
 type Props = Pick<ComponentProps<typeof TextAreaField>, "label" | "hint" | "error" | "className" | "maxLength"> & {
   value: SomeJoinDetails & { readonly note: string }
@@ -21,7 +22,7 @@ export function RemarksField({ value, onChange, hint, ...field }: Props): ReactE
   const t = useTranslations("joining")
   const [hasMoved, setHasMoved] = useState(false)
   const move = (text: string, joinUrl: string): boolean => {
-    const found = text.length <= LONGEST_INVITATION && extractJoinDetails(text, joinUrl)
+    const found = text.length <= LONGEST_INVITATION && extractJoinDetails(text, joinUrl, officeProfile().country)
     if (!found) return false
     onChange({ ...editJoinDetails(value, filledJoinDetails(found.details)), note: found.rest })
     setHasMoved(true)

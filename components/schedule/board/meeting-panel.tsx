@@ -67,6 +67,7 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
   const billed = words.peopleOf(meeting)
   const people = useMarks(scene)(meeting.id).people ?? 0
   const isHeading = scene.plan.meetings.some((other) => other.parentId === meeting.id)
+  const joinLabels = JOIN_FIELDS.map((field) => joining(`fields.${field}`))
   const facts: [string, string][] = [
     [t("when"), scene.stampOf(meeting) || t(isHeading ? "heading" : "unscheduled")],
     [t("room"), words.rooms(meeting)],
@@ -99,7 +100,7 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
       {facts
         .filter(([, value]) => value)
         .map(([name, value]) => (
-          <div key={name} className="contents">
+          <div key={name} className={joinLabels.includes(name) ? "no-print contents" : "contents"}>
             <dt className="text-ink-2">{name}</dt>
             <dd className="m-0 whitespace-pre-line break-words">{value}</dd>
           </div>

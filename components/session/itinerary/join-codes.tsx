@@ -1,13 +1,24 @@
 import type { ReactNode } from "react"
+import { dialAddress } from "@/lib/kernel/joining/codes"
 import { joinLines } from "@/lib/session/itineraries/rules/online"
 import type { OwnMeeting } from "./meeting-standing"
 
 /** The meeting number, passcode and dial-in line. Like the link, they are not printed with the page. */
-export function JoinCodes({ words, entry }: Pick<OwnMeeting, "words" | "entry">): ReactNode {
-  if (entry.away || entry.cancelled) return null
-  return joinLines({ ...entry, joinUrl: "" }, words.changes).map((line) => (
-    <small key={line} className="no-print block break-words">
-      {line}
+export function JoinCodes({ words: { changes }, entry }: Pick<OwnMeeting, "words" | "entry">): ReactNode {
+  const { joinNumber, joinPasscode, joinDialIn } = entry
+  if (entry.away || entry.cancelled || !(joinNumber || joinPasscode || joinDialIn)) return null
+  const [dialIn] = joinLines({ joinDialIn }, changes)
+  const href = dialAddress(joinDialIn ?? "")
+  return (
+    <small className="no-print mt-1 block whitespace-pre-line break-words">
+      {joinLines({ joinNumber, joinPasscode }, changes).map((line) => `${line}\n`)}
+      {href ? (
+        <a href={href} className="text-blue underline">
+          {dialIn}
+        </a>
+      ) : (
+        dialIn
+      )}
     </small>
-  ))
+  )
 }

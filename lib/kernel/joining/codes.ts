@@ -1,7 +1,8 @@
+import { LOCALES } from "../locale"
 import { JOIN_LIMITS, type JoinDetails } from "./details"
 import { withoutLinks } from "./links"
 
-/** `phoneCode` is typed after dialling, and ends with #. */
+/** `phoneCode` is typed after dialling. */
 type Kind = "number" | "passcode" | "phoneCode" | "phone"
 /** A phrase that gives a joining detail, with the index of its line. */
 export type Code = { readonly kind: Kind; readonly value: string; readonly phrase: string; readonly line: number }
@@ -17,7 +18,7 @@ const PASSCODE = new RegExp(
 )
 const NUMBER = /^([^\d+]{1,40}?)[:： ]*(\d[\d -]{7,18}\d)\.?$/u
 const LABELLED_WORD = /^[^\d:：]{1,30}[:：] ?([!-~]{4,64})$/u
-const PHONE_CODE = /^[^\d+]{1,40}\d[\d ]{3,20}#$/u
+const PHONE_CODE = /^[^\d+]{1,40}\d[\d ]{3,20}#$|^PIN[:：]? ?\d[\d ]{3,20}$/u
 /** An international number, or a national one that dials a code after commas. A label or its country may come first. */
 const PHONE = /^(?:[^\d+:：]{1,30}[:：] ?)?((?:\([A-Z]{2}\) ?)?(?:\+\d[\d ().-]{6}|[\d ().-]{7,20},,\d).*)$/u
 /** Chinese punctuation, and the place between a meeting number and a passcode on one line. */
@@ -76,15 +77,40 @@ export function findCodes(lines: readonly string[], link: string): Code[] {
   return withoutOwnPhones(codes)
 }
 
-/** The first number and passcode, and one line to dial with its code. A line that has the codes in it is preferred. */
-export function chooseCodes(codes: readonly Code[]): Omit<JoinDetails, "joinUrl"> {
+/** The codes that a phone dials by itself after the number, such as ",,84105527396#". */
+const DIALLED_CODES = /,,[\d,#*]+/
+
+/** Services name the country of each number, or give its ISO code. */
+function linesInCountry(lines: readonly string[], country: string): string[] {
+  const names = LOCALES.map((locale) => new Intl.DisplayNames([locale], { type: "region" }).of(country))
+  return lines.filter(
+    (line) => line.split(/[\s()]/).includes(country) || names.some((name) => name && line.includes(name)),
+  )
+}
+
+/** A number in `country` if there is one, and with the codes in it if any line has them. */
+function choosePhone(lines: readonly string[], country: string): string {
+  const local = country ? linesInCountry(lines, country) : []
+  const choices = local.length > 0 ? local : lines
+  const line = choices.find((other) => other.includes("#")) ?? choices[0] ?? ""
+  const [dialled = ""] = (!line.includes("#") && DIALLED_CODES.exec(lines.join("\n"))) || []
+  return line.replace(/^[^+]*\+[\d ().-]*\d/, (number) => number + dialled)
+}
+
+/** The first number and passcode, and one line to dial with its code. `country`: the ISO code of the readers' country, or "". */
+export function chooseCodes(codes: readonly Code[], country: string): Omit<JoinDetails, "joinUrl"> {
   const valuesOf = (wanted: Kind): string[] => codes.filter(({ kind }) => kind === wanted).map(({ value }) => value)
-  const phones = valuesOf("phone")
-  const phone = phones.find((line) => line.includes("#")) ?? phones[0] ?? ""
+  const phone = choosePhone(valuesOf("phone"), country)
   const [phoneCode] = valuesOf("phoneCode")
   return {
     joinNumber: valuesOf("number")[0] ?? "",
     joinPasscode: (valuesOf("passcode")[0] ?? "").slice(0, JOIN_LIMITS.joinPasscode),
     joinDialIn: [phone, phoneCode].filter(Boolean).join(" · ").slice(0, JOIN_LIMITS.joinDialIn),
   }
+}
+
+/** The `tel:` address of a dial-in line, with the codes that it dials; "" if it has no number. */
+export function dialAddress(line: string): string {
+  const [number] = /\+?\d[\d ().-]{6,}(?:,,[\d,#*]+)?/.exec(line) ?? []
+  return number ? `tel:${number.replace(/[ ().-]/g, "").replaceAll("#", "%23")}` : ""
 }

@@ -36,12 +36,27 @@ export function withoutJoinDetails<T extends SomeJoinDetails>(source: T): Omit<T
   return rest
 }
 
-/** The details after an edit. One that the edit leaves out stays, unless the link that it belonged to is replaced or removed. */
+/**
+ * A link and a dial-in line may have the passcode in them, in a form that only the service can write. Without it, the service asks for
+ * the passcode.
+ */
+const withoutEmbeddedPasscode = ({
+  joinUrl,
+  joinDialIn,
+}: JoinDetails): Pick<JoinDetails, "joinUrl" | "joinDialIn"> => ({
+  joinUrl: joinUrl.replace(/([?&])(?:pwd|p)=[^&#]*&?/, "$1").replace(/[?&](?=#|$)/, ""),
+  joinDialIn: joinDialIn.replace(/(,,\d+#)[\d,*]+#/, "$1"),
+})
+
+/** The details after an edit. One that the edit leaves out stays, unless the link that it belonged to is replaced or removed. A new passcode takes the old one out of the others. */
 export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit: SomeJoinDetails): JoinDetails {
   const isRelinked = Boolean(before?.joinUrl) && edit.joinUrl !== undefined && edit.joinUrl !== before?.joinUrl
   const details = pickJoinDetails(isRelinked ? null : before)
   for (const field of JOIN_FIELDS) details[field] = edit[field] ?? details[field]
-  return details
+  const isNewPasscode = Boolean(before?.joinPasscode) && details.joinPasscode !== before?.joinPasscode
+  if (!isNewPasscode || isRelinked) return details
+  const plain = withoutEmbeddedPasscode(details)
+  return { ...details, ...plain, ...(details.joinDialIn !== before?.joinDialIn && { joinDialIn: details.joinDialIn }) }
 }
 
 /** What a notice says of different details: the meeting can now be joined online, no longer can, or is joined in another way. */

@@ -8,12 +8,16 @@ export const LONGEST_INVITATION = 20_000
 /** `choices`: the links of which any may be the one to join. `joinUrl` is then empty. */
 export type Invitation = { readonly details: JoinDetails; readonly choices: readonly string[] }
 
-/** Reads the invitation that a video service writes. Callers keep it within LONGEST_INVITATION. */
-export function readInvitation(text: string): Invitation {
+/** Reads the invitation that a video service writes. Callers keep it within LONGEST_INVITATION. A number in `country` is preferred. */
+export function readInvitation(text: string, country = ""): Invitation {
   const links = chooseJoinLinks(findLinks(text))
   const [joinUrl = ""] = links.length === 1 ? links : []
-  const codes = chooseCodes(findCodes(text.split(/\r\n?|\n/), links.join(" ")))
-  return { details: { joinUrl, ...codes }, choices: joinUrl ? [] : links }
+  const codes = findCodes(text.split(/\r\n?|\n/), links.join(" "))
+  const passcodes = codes.filter(({ kind }) => kind === "passcode")
+  return {
+    details: withFurtherCodes({ joinUrl, ...chooseCodes(codes, country) }, passcodes),
+    choices: joinUrl ? [] : links,
+  }
 }
 
 /** A second number or passcode, such as that for phones, goes to the end of the dial-in line. */
@@ -30,7 +34,11 @@ function withFurtherCodes(details: JoinDetails, codes: readonly Code[]): JoinDet
  * Takes the joining details out of a text that everybody reads, such as remarks. `joinUrl` is the meeting's link; without one, a link
  * to join in the text is taken. Lines without details stay as they are. Null if the text has none, or there is no link.
  */
-export function extractJoinDetails(text: string, joinUrl: string): { details: JoinDetails; rest: string } | null {
+export function extractJoinDetails(
+  text: string,
+  joinUrl: string,
+  country = "",
+): { details: JoinDetails; rest: string } | null {
   const joins = chooseJoinLinks(findLinks(text)).filter((link) => classifyLink(link) === "join")
   const [own] = joins.length === 1 ? joins.filter((link) => link.length <= JOIN_LIMITS.joinUrl && !joinUrl) : []
   const link = own ?? joinUrl
@@ -38,7 +46,7 @@ export function extractJoinDetails(text: string, joinUrl: string): { details: Jo
   const lines = text.split(/\r\n?|\n/)
   const codes = findCodes(lines, link)
   if (!own && codes.length === 0) return null
-  const details = withFurtherCodes({ joinUrl: link, ...chooseCodes(codes) }, codes)
+  const details = withFurtherCodes({ joinUrl: link, ...chooseCodes(codes, country) }, codes)
   const number = digitsOf(details.joinNumber)
   const taken = new Set(codes.map(({ line, phrase }) => `${line} ${phrase}`))
   const rest = lines.flatMap((line, at) => {

@@ -34,5 +34,8 @@ test("only the holder of a personal link and an invited person act as a particip
   const making = [...sourcesIn("lib"), ...sourcesIn("app")].filter(
     (file) => !file.startsWith("lib/cli/demo/") && /kind: "delegate",/.test(readFileSync(file, "utf8")),
   )
-  expect(making.sort()).toEqual(["lib/core/accounts/store/delegates.ts", "lib/session/invitations/store/receive.ts"])
+  expect(making.sort()).toEqual([
+    "lib/core/accounts/store/delegates.ts",
+    "lib/session/invitations/store/record-reply.ts",
+  ])
 })

@@ -18,6 +18,6 @@ it.each([
 ])("a refusal names the limit that was passed", (field, value, what) => {
   expect(readInput(z.object({ field }), { field: value })).toEqual({
     ok: false,
-    refusal: { code: "bad_input", fields: ["field"], what, most: 3 },
+    refusal: { code: "bad_input", fields: ["field"], overLimit: ["field"], what, most: 3 },
   })
 })

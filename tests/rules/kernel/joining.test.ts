@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { expect, test } from "vitest"
+import { dialAddress } from "@/lib/kernel/joining/codes"
 import { editJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
 import { extractJoinDetails, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { collectMovedDetails, withMovedDetails } from "@/lib/kernel/joining/upgrade"
@@ -54,6 +55,10 @@ test.each([
   [`9:00开会，链接：${URL}，会议号 123456789，密码 1234。`, [URL, "123456789", "1234", ""]],
   [`Join (${URL}).\nMeeting ID: 812 3456 7890, Passcode: aBcDeF`, [URL, "812 3456 7890", "aBcDeF", ""]],
   [`Besprechungs-ID: 318 204 557 961\nKennung: Hq7tR2\n${URL}`, [URL, "318 204 557 961", "Hq7tR2", ""]],
+  [
+    "meet.google.com/abc-defg-hij\nJoin by phone\n(GB) +44 20 7946 0666\nPIN: 482193775",
+    ["https://meet.google.com/abc-defg-hij", "", "", "(GB) +44 20 7946 0666 · PIN: 482193775"],
+  ],
   ["Join: meet.google.com/abc-defg-hij", ["https://meet.google.com/abc-defg-hij", "", "", ""]],
   [`${URL}\nMeeting ID: 812 3456 7890\nTime: 14:30\nHost key: 123456`, [URL, "812 3456 7890", "", ""]],
   [
@@ -98,6 +103,36 @@ test.each([
   expect(extractJoinDetails(note, URL)?.rest).toBe(rest)
 })
 
+test.each([
+  ["GB", "+44 20 7946 0321,,84105527396#,,,,*602417# United Kingdom"],
+  ["US", "+12125550101,,84105527396#,,,,*602417# US (New York)"],
+  ["CN", "+12125550101,,84105527396#,,,,*602417# US (New York)"],
+])("an organisation in %s is given the number %s", (country, line) => {
+  const text = sample("zoom-17-numbers").replace("• +1 305", "• +44 20 7946 0321 United Kingdom\n• +1 305")
+  expect(readInvitation(text, country).details.joinDialIn).toBe(line)
+})
+
+test.each([
+  [
+    "+44 20 7946 0321,,604118275# United Kingdom · Phone conference ID: 604 118 275#",
+    "tel:+442079460321,,604118275%23",
+  ],
+  ["(GB) +44 20 7946 0654 PIN: 482 915 337#", "tel:+442079460654"],
+  ["Ask Tom", ""],
+])("the line %j dials %j", (line, address) => {
+  expect(dialAddress(line)).toBe(address)
+})
+
+test("a typed passcode takes the old one out of the link and the dial-in line", () => {
+  const { details } = readInvitation(sample("zoom-17-numbers"))
+  expect(editJoinDetails(details, { ...details, joinPasscode: "777777" })).toEqual({
+    joinUrl: "https://us02web.zoom.us/j/84105527396",
+    joinNumber: "841 0552 7396",
+    joinPasscode: "777777",
+    joinDialIn: "+12125550101,,84105527396# US (New York)",
+  })
+})
+
 test("remarks of a meeting without a link stay as they are", () => {
   expect(extractJoinDetails("Password: 1234", "")).toBeNull()
 })
@@ -110,7 +145,7 @@ test("a second passcode is kept in the dial-in line", () => {
 test.each([
   [{}, { joinUrl: URL, joinPasscode: "1" }],
   [{ joinUrl: URL }, { joinUrl: URL, joinPasscode: "1" }],
-  [{ joinPasscode: "" }, { joinUrl: URL }],
+  [{ joinPasscode: "" }, { joinUrl: "https://video.example.cn/dm/AbC123" }],
   [{ joinUrl: "" }, {}],
   [
     { joinUrl: `${URL}2`, joinNumber: "5" },

@@ -1,6 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
+import { classNames } from "@/components/ui/class-names"
 import { CopyButton } from "@/components/ui/copy-button"
 import { FileLink } from "@/components/ui/file-link"
 import { FoldedNames } from "@/components/ui/folded-names"
@@ -9,6 +10,7 @@ import { Callout, Panel } from "@/components/ui/panel"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { eventsWithUnreached } from "@/lib/core/notices/queries/unreached"
 import { mayReadPresence } from "@/lib/core/presence/policy"
+import { hasJoinDetails } from "@/lib/kernel/joining/details"
 import { listed } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -147,7 +149,10 @@ export async function NoticePanel({ meetingId, untold }: Props) {
           </Panel>
         ) : null}
         {texts.map(({ occasion, title, body, names }) => (
-          <div key={occasion} className="grid grid-cols-1 gap-2">
+          <div
+            key={occasion}
+            className={classNames("grid grid-cols-1 gap-2", hasJoinDetails(small.meeting) && "no-print")}
+          >
             <p className="m-0 text-[14px]">
               <span className="text-ink-2">{t("to", { count: names.length })}</span> {listed(names, locale)}
             </p>

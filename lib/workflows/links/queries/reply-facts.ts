@@ -18,7 +18,11 @@ export const loadReplyFacts = (participationId: string, tx: Tx = db()): Promise<
     UNION ALL SELECT question.id, 'question', question.label, NULL, NULL, 'TEXT',
         string_agg(coalesce(option.label, answer.text), ', ' ORDER BY option.position, option.id)
       FROM "QuestionAnswer" answer JOIN "Question" question ON question.id = answer."questionId"
-      LEFT JOIN "QuestionOption" option ON option.id = answer."optionId" WHERE answer."participationId" = party.id GROUP BY question.id
+      LEFT JOIN "QuestionOption" option ON option.id = answer."optionId" WHERE answer."participationId" = party.id AND NOT answer."isWaiting"
+      GROUP BY question.id
+    UNION ALL SELECT concat_ws(' ', option."questionId", option.id), 'question', option.label, NULL, NULL, 'WAITING', ''
+      FROM "QuestionAnswer" answer JOIN "QuestionOption" option ON option.id = answer."optionId"
+      WHERE answer."participationId" = party.id AND answer."isWaiting"
     UNION ALL SELECT 'diet', 'diet', '', NULL, NULL, 'TEXT', party.diet WHERE party.diet <> ''
     UNION ALL SELECT 'access', 'access', '', NULL, NULL, 'TEXT', party."accessNeeds" WHERE party."accessNeeds" <> '') fact
   ORDER BY party.who, fact.about, fact.key`

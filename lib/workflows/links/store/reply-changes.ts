@@ -9,7 +9,7 @@ import { type DelegateActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeLabel, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
-import { type Tx, transaction } from "@/lib/platform/db"
+import { db, type Tx, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { loadReplyFacts } from "../queries/reply-facts"
@@ -73,11 +73,21 @@ async function report(tx: Tx, holder: DelegateActor, changes: readonly ReplyChan
   await tellPeople(tx, event, { key: again + newId(), to: [id], words, waitSeconds }, now)
 }
 
+/** A guest list confirms a no by a message of its own (`confirmDecline`), which says how to take it back. */
+async function isNoConfirmed(holder: DelegateActor, changes: readonly ReplyChange[], since: Date): Promise<boolean> {
+  if (!changes.every(({ after }) => after?.state === "LEAVE")) return false
+  const payload = { path: ["pageOf"], equals: holder.participationId }
+  const where = { sentAt: null, createdAt: { gte: since }, payload, dedupeKey: { startsWith: "place:" } }
+  return (await db().outboxMessage.count({ where })) > 0
+}
+
 /** Runs `work` for somebody who has a link and has not proved who they are. If it changes the holder's reply, the holder is told. */
 export async function reportingReplyChanges<T>(holder: DelegateActor, work: () => Promise<T>): Promise<T> {
+  const begunAt = clock.now()
   const before = await loadReplyFacts(holder.participationId)
   const result = await work()
   const changes = findReplyChanges(before, await loadReplyFacts(holder.participationId))
-  if (changes.length > 0) await transaction((tx) => report(tx, holder, changes, clock.now()))
+  if (changes.length > 0 && !(await isNoConfirmed(holder, changes, begunAt)))
+    await transaction((tx) => report(tx, holder, changes, clock.now()))
   return result
 }

@@ -4,6 +4,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { withoutJoinDetails } from "@/lib/kernel/joining/details"
 import { listed, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, fullDayLabel, instantOf } from "@/lib/kernel/zoned"
@@ -225,8 +226,9 @@ export function ownPartLines(
     const { mailsSchedule } = ASSEMBLIES[assembly]
     const listsSchedule = !isBrief && (mailsSchedule || (!hasLinks && !isOnly))
     const namesSeat = !listsSchedule || isUnit
-    const schedule = isUnit ? entries.map((entry) => ({ ...entry, seat: null })) : entries
-    // A small meeting's notice has its link in its text, and a brief line may be posted to a group.
+    // A small meeting's notice has the joining details in its text, and a brief line may be posted to a group.
+    const own = isSmall ? entries.map(withoutJoinDetails) : entries
+    const schedule = isUnit ? own.map((entry) => ({ ...entry, seat: null })) : own
     const links = (listsSchedule || isBrief || isSmall ? [] : comingEntries(entries, now))
       .filter(({ remote }) => remote)
       .map((entry) => changes("lineOfMeeting", { title: entry.title, what: joinText(entry, changes) }))

@@ -156,7 +156,12 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
     const people = after.people
       .filter(({ id }) => addressees.has(id) && occasions.get(id) === occasion)
       .sort((a, b) => a.listNumber - b.listNumber)
-    const later = laterOf?.(officeLocale(), people.find(({ forUnit }) => !forUnit)?.personId)
+    // The text is for all of them, so it names the room if anybody comes there.
+    const invited = people.filter(({ forUnit }) => !forUnit)
+    const later = laterOf?.(
+      officeLocale(),
+      (invited.find(({ attendsOnline }) => !attendsOnline) ?? invited[0])?.personId,
+    )
     return {
       occasion,
       ...meetingNoticeWords(occasion, worded, { ...sender, later, fileLines }, wording),

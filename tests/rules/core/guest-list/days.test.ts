@@ -39,7 +39,7 @@ function missedBy(rows) {
   )
   answers.compare(
     entries.map((entry) => ({ entry, write: entry, shown: [] })),
-    { attendees: [], imported: new Map() },
+    { attendees: [], imported: new Map(), entered: new Map(), filed: new Map() },
   )
   return (answers.writes().people[0].absentDays ?? []).map((day) => Number(day.slice(8)))
 }

@@ -6,7 +6,7 @@ import { entry, seat } from "./entries"
 const words = {
   calendarName: "李龚 · 县人大二次会议",
   online: "线上",
-  joinLine: () => "",
+  joinText: () => "",
   seat: () => "座位：7排5座",
   chair: (chair: string) => `主持：${chair}`,
   away: (title: string) => `【请假】${title}`,

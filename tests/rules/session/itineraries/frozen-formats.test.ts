@@ -69,8 +69,13 @@ describe("records of earlier releases", () => {
 
   it("what stood on a print reads whole; choices were not kept at first", () => {
     const [cards, seats] = stored("printed-1")
-    expect(printedFormat.open(cards)).toEqual(cards)
-    expect(printedFormat.open(seats)).toEqual({ ...seats, choices: {} })
+    expect(printedFormat.open(cards)).toEqual({ ...cards, format: 2 })
+    expect(printedFormat.open(seats)).toEqual({
+      ...seats,
+      format: 2,
+      choices: {},
+      seats: seats.seats.map((line) => [...line, null]),
+    })
   })
 })
 

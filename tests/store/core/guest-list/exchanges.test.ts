@@ -1,8 +1,10 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test, vi } from "vitest"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
 import { changeSignUp } from "@/lib/core/guest-list/store/change-sign-up"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { reportingReplyChanges } from "@/lib/workflows/links/store/reply-changes"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { conference, FRIDAY, NOW } from "./conference"
@@ -86,4 +88,22 @@ test.each([
   await forum.choose("Tom Reed", "Maps")
   await giveUp(forum)
   expect(await forum.everybody()).toEqual(["Maps", "", "Coins", ""])
+})
+
+test("the owner of a link is not told that she has a place for which she waits, and is told of her no once", async () => {
+  vi.stubEnv("SMTP_URL", "smtp://mail.invalid")
+  const stopped = vi.spyOn(clock, "now").mockReturnValue(NOW)
+  onTestFinished(() => {
+    stopped.mockRestore()
+    vi.unstubAllEnvs()
+  })
+  const { eventId, idOf, answer, choose } = await full()
+  const mailsFor = async (name, work) => {
+    await db().outboxMessage.deleteMany()
+    await reportingReplyChanges({ kind: "delegate", eventId, participationId: await idOf(name), name }, work)
+    const mails = await db().outboxMessage.findMany()
+    return mails.filter(({ payload }) => payload.name === name).map(({ payload }) => payload.text)
+  }
+  expect((await mailsFor("Tom Reed", () => choose("Tom Reed", "Maps"))).join()).not.toContain("Coins →")
+  expect(await mailsFor("Ida Moss", () => answer("Ida Moss", { reply: "DECLINED" }))).toHaveLength(1)
 })

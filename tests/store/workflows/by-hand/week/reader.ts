@@ -19,8 +19,8 @@ export const isFirstNotice = (text: string): boolean =>
   /会期：|会议安排已发布|会议通知：县人大二次会议|二次会议定于/.test(text)
 export const isForStaff = (text: string): boolean => text.includes("请工作人员留意")
 export const isCalledBack = (text: string): boolean => text.includes("请按日程出席")
-/** Reminders and decisions on leave are due although no fact has changed. */
-export const needsNoNews = (text: string): boolean => /即将到期|尚未接收|已逾期|请假|销假/.test(text)
+/** Reminders, decisions on leave and the report of a reply through a link are due although no fact has changed. */
+export const needsNoNews = (text: string): boolean => /即将到期|尚未接收|已逾期|请假|销假|您的答复已更改/.test(text)
 /** A request to confirm is due only while its reader has a post to confirm. */
 export const asksToConfirm = (text: string, facts: cast.Facts): boolean =>
   text.includes("班次尚未确认") && Object.values(facts).some(({ isConfirmed }) => isConfirmed === false)
