@@ -32,4 +32,4 @@ export const sampleSchedule = async (firstDay: string): Promise<SpreadsheetFile>
 
 /** The sample's roster with numbers that cannot be real: no mobile number in China begins with 10. */
 export const demoRoster = (): Promise<SpreadsheetFile> =>
-  changedSample("roster.xlsx", (text) => text.replace(/^1\d\d(?=\d{8}$)/, "100"))
+  changedSample("roster.xlsx", (text) => text.replace(/^\p{Nd}{3}(?=\p{Nd}{8}$)/u, "100"))

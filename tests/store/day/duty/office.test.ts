@@ -1,3 +1,4 @@
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { expect, test } from "vitest"
 import { tellAboutCars } from "@/lib/cars/cars/store/tell"
 import { makeOfficeRoster } from "@/lib/cli/demo/office-roster"
@@ -259,7 +260,7 @@ test("a shift that is not taken over in time waits on Today for the planners and
   expect(await today(organiser, "08:42")).toHaveLength(1)
 })
 
-test("a text about duty names who made the roster as its contact, and one about a car the dispatcher", async () => {
+test("a text about duty or a car gives the office's number as its contact, and none from the directory", async () => {
   const { organiser, outsider, persons, wish } = await officeOnDuty()
   const admin = await makeUser("admin", "ADMINISTRATOR")
   const names = ["丙排班", "丁审批", "乙调度"]
@@ -274,8 +275,8 @@ test("a text about duty names who made the roster as its contact, and one about 
     const { round, open } = matters.find((matter) => matter.open[0]?.kind === kind)
     return accepted(await ownTextOf(admin, { round, participationId: open[0].participationId }, EVE))
   }
-  expect.soft(await textOf("duty")).toContain("联系人：丙排班")
-  expect.soft(await textOf("cars")).toContain("联系人：乙调度")
-  await db().carRule.create({ data: { id: "office", dispatcherId: outsider.id } })
-  expect(await textOf("cars")).toContain("联系人：丁审批")
+  for (const kind of ["duty", "cars"]) expect(await textOf(kind)).not.toContain("555010")
+  const settings = { ...(await officeSettingsOf()), contactPhone: "5550199" }
+  await db().officeSettings.upsert({ where: { id: "office" }, create: { id: "office", settings }, update: { settings } })
+  for (const kind of ["duty", "cars"]) expect(await textOf(kind)).toContain("5550199")
 })

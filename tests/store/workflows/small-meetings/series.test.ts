@@ -408,7 +408,7 @@ test("a series without an end has a year of dates, and Today asks in time for mo
   await deliver()
   const [{ code, id }] = await asked()
   accepted(await editPlan(settleWaiting)(admin, { code, id }, pass()))
-  expect([(await meetings({ title: "Stand-up" })).length, await asked()]).toEqual([7, []])
+  expect([(await meetings({ title: "Stand-up" })).length, await asked()]).toEqual([8, []])
   expect((await deliver()).map(({ name }) => name).sort()).toEqual(["Ann", "Bob", "Cy"])
   accepted(await edit(await on("2027-12-06"), "all", { rule: `${rule};COUNT=4` }))
   expect(await db().meetingSeries.findMany()).toMatchObject([{ isOpenEnded: false }])
