@@ -13,7 +13,6 @@ import type { itineraryTables } from "@/lib/session/itineraries/tables"
 import type { PaperFacts } from "./checks"
 import type { DocumentWords } from "./rules/paper"
 import {
-  COMPARED_KINDS,
   countedStale,
   printedMeetings,
   type StaleMeeting,
@@ -21,6 +20,7 @@ import {
   staleByPlan,
   staleSince,
 } from "./rules/printed/outdated"
+import { COMPARED_KINDS } from "./rules/printed/stale-sheets"
 import { printedFormat, type StalePrints } from "./schema/printed"
 import type { documentTables } from "./tables"
 

@@ -235,13 +235,13 @@ test("the relief hears the first driver's words and number, and is called first"
   const { trips } = await read("09:16")
   const sheetIn = (car: string) => sheetOf(db(), trips.find(({ vehicleId }) => vehicleId === carOf(plan, car)).id)
   const [first, relief] = [await sheetIn("1号车"), await sheetIn("2号车")]
-  const words = /原车司机 贺志刚 13900009000。现场情况：停在双河口加油站/
+  const words = /原车司机 贺志刚 10000019000。现场情况：停在双河口加油站/
   expect.soft(JSON.stringify((await waitingLines(at(day, "09:16"))).map((line) => line.words))).toMatch(words)
   const wording = { t: wordsFor("zh-CN", "carAccounts"), zone: ZONE, locale: "zh-CN", officeName: "" } as const
   expect.soft(JSON.stringify(slipsPaper([relief], wording, new Set()))).toMatch(words)
   expect
     .soft(nextDoor(driverTripOf(relief)).handover)
-    .toEqual({ name: "贺志刚", phone: "13900009000", note: "停在双河口加油站" })
+    .toEqual({ name: "贺志刚", phone: "10000019000", note: "停在双河口加油站" })
   expect.soft(nextDoor(driverTripOf(first))).toBeUndefined()
   expect.soft(driverTripOf(first).brokenAt).toBe("开发区")
 

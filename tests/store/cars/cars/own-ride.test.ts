@@ -128,7 +128,7 @@ test("a driver's phone is given the number that their home names", async () => {
   const { personId } = await db().driver.findFirstOrThrow()
   accepted(await setDriverLink(office.dispatcher, { personId, wanted: true }, NOW))
   const own = await db().person.create({ data: { name: "邱小满", phone: "0731-5550100" } })
-  await db().user.update({ where: { id: admin.id }, data: { personId: own.id } })
+  await db().user.update({ where: { id: office.dispatcher.id }, data: { personId: own.id } })
   const [{ path }] = await standingLinksFor(admin, { personId })
   const headers = { host: "localhost", origin: "http://localhost", "content-type": "application/json" }
   const sync = new Request(`http://localhost${path}/driver`, {

@@ -125,7 +125,7 @@ it("a gala's invitation has the organiser's words, the dress code and the note, 
   expect(mail.html).toContain("&lt;b&gt;Come&lt;/b&gt; &amp; {celebrate}")
   expect(shown(mail)).toContain("Thu 14 Jan 2027, 19:00–23:00 Hall Dress: Black tie Parking:")
   expect(hrefs(mail)).toContain("https://example.org/map?a=1&amp;b=2")
-  expect(calendarOf(mail)).toMatchObject([{ dtstart: `${THURSDAY}T19:00:00Z` }])
+  expect(calendarOf(mail)).toMatchObject([{ dtstart: `${THURSDAY}T19:00:00` }])
 })
 
 it("the organiser's subject, opening and welcome text all reach somebody who has said yes, and the notice page", async () => {

@@ -113,7 +113,9 @@ test("a changed limit moves the waiting list, and tells those whom it moves", as
     return editPlan(saveQuestion)(actor, { ...question, eventId, options: given }, NOW)
   }
   accepted(await limitTo(1))
-  expect(await toldOfPlaces()).toEqual(["Tom Reed: “Maps” is full. You are on its waiting list."])
+  expect(await toldOfPlaces()).toEqual([
+    "Tom Reed: “Maps” is full. You are on its waiting list, and the place in “Coins” is kept until then.",
+  ])
   expect(await schedule("Tom Reed")).not.toContain("Maps")
   accepted(await limitTo(null))
   expect(await schedule("Ida Moss")).toContain("Maps")

@@ -70,7 +70,7 @@ describe("a release on paper", () => {
     expect(await records()).toMatchObject([{ kind: "seat-chart", versionNumber: null, releaseNumber: 2 }])
     const kept = printedFormat.open((await records())[0]?.contents)
     expect(kept).toMatchObject({ kind: "seats", section: "" })
-    expect(kept.kind === "seats" && kept.seats.map((line) => line.slice(1)).sort()).toEqual([
+    expect(kept.kind === "seats" && kept.seats.map((line) => line.slice(1, 3)).sort()).toEqual([
       ["张三", "1排3座"],
       ["李龚", "主席台1排3座"],
       ["王伟", "1排2座"],

@@ -206,7 +206,7 @@ test("a venue's new name is no move, and only pages and calendars follow it", as
     .soft(await noticePageData(admin, await smallMeetingFor(admin, id)))
     .toMatchObject({ state: "sent", hasOldNames: true })
   accepted(await edit(await on("2027-03-08"), "one", { joinUrl: "https://video.invalid/a" }))
-  expect.soft((await deliver())[0].text).toContain("as planned, with a new link")
+  expect.soft((await deliver())[0].text).toContain("as planned, with new joining details")
   await send(id)
   await deliver()
   expect(invitations.Ann).toContain("Harbour House")

@@ -113,6 +113,7 @@ it("a veteran leaves rides, private places, the driver's messages and what they 
 
 it("a passenger's destination leaves the driver's messages however it is written, and other places and texts stay", async () => {
   const fromId = (await smallFleet("2027-01-01", administrator.id, administrator.id)).get("县人大机关")
+  await db().person.updateMany({ where: { driver: { isNot: null } }, data: { email: "drivers@example.org" } })
   const personIds = []
   for (const [at, name] of ["Elm", "Ann's B&B", "Elm Lodge"].entries()) {
     const { id: toId } = await db().place.create({ data: { name, unlisted: true } })

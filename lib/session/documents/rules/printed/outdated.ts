@@ -8,6 +8,7 @@ import { planOfRelease } from "../release-plan"
 import { wholeContents } from "./contents"
 import { staleCounts, staleOf } from "./stale"
 import type { PresentPapers } from "./stale-cards"
+import { COMPARED_KINDS } from "./stale-sheets"
 import { PROGRAMME_KINDS, type ProgrammeKind } from "./values"
 
 /** The contents of prints are stored in the office's language, so `t` must be Chinese. */
@@ -96,9 +97,6 @@ export const countedStale = ({ meetingId, title, ...stale }: StaleMeeting): Stal
   title,
   ...staleCounts(stale),
 })
-
-/** The documents of a whole event whose last print is compared with the newest version. */
-export const COMPARED_KINDS = [...PROGRAMME_KINDS, "slips"] as const
 
 /** What changed in the documents of a whole event since they were last printed. */
 export type StaleWhole = {

@@ -1,11 +1,14 @@
 import type { PrintedContents, PrintedRecord, StaleSheet } from "../../schema/printed"
 import { inputOfPrint } from "./choices"
 import { mayHaveOldMark, type PresentPapers } from "./stale-cards"
-import { documentDigest } from "./values"
+import { documentDigest, PROGRAMME_KINDS } from "./values"
 
 type PrintedSeats = Extract<PrintedContents, { kind: "seats" }>
 type Line = PrintedSeats["seats"][number]
 const NAMED = 5
+
+/** The documents of a whole event whose last print is compared with the newest version. */
+export const COMPARED_KINDS = [...PROGRAMME_KINDS, "slips"] as const
 
 /**
  * Charts, indexes and lists of one meeting that no longer match the plan. For each document
@@ -19,7 +22,9 @@ export function staleSheets(
   papers?: PresentPapers,
 ): StaleSheet[] {
   const newest = new Map<string, { print: PrintedRecord; contents: PrintedSeats; earlier: number }>()
-  const ordered = [...records].sort((a, b) => b.createdAt.getTime() - a.createdAt.getTime())
+  const ordered = records
+    .filter(({ kind }) => COMPARED_KINDS.every((whole) => whole !== kind))
+    .sort((a, b) => b.createdAt.getTime() - a.createdAt.getTime())
   for (const print of ordered) {
     const { contents } = print
     if (contents?.kind !== "seats" || "digest" in contents.choices) continue
