@@ -27,7 +27,17 @@ import { writeVersion } from "@/lib/workflows/publishing/store/write-version"
 export const NO_NEEDS = { diet: "", accessNeeds: "", wheelchair: false, nearExit: false, companions: 0 } as const
 
 /** The relations that belong to the place, or that `vacate` clears. Any other, such as a bed or a task, needs a late change. */
-const HANDLED: readonly string[] = ["seats", "scopes", "links", "receipts", "presence", "mealChoices", "rideChoices"]
+const HANDLED: readonly string[] = [
+  "seats",
+  "scopes",
+  "links",
+  "receipts",
+  "presence",
+  "mealChoices",
+  "rideChoices",
+  "answerOrigins",
+  "unusedReplies",
+]
 
 const DISHES = { question: { kind: "MEAL" } } as const
 
@@ -122,6 +132,7 @@ export async function vacate(
     await tx.participation.update({ where: { id }, data: NO_NEEDS })
     if (!isUndo) await tx.questionAnswer.deleteMany({ where: { ...where, ...DISHES } })
     await tx.answerOrigin.deleteMany({ where: { ...where, OR: [{ part: { in: [...ANSWERED_FIELDS] } }, DISHES] } })
+    await tx.unusedReply.deleteMany({ where })
     await tx.checkInCard.deleteMany({ where })
     await tx.mealChoice.deleteMany({ where })
     await tx.bedNeed.deleteMany({ where })

@@ -65,6 +65,8 @@ async function receive() {
 
 const shown = ({ html }) => html.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ")
 const hrefs = ({ html }) => Array.from(html.matchAll(/href="([^"]*)"/g), ([, href]) => href)
+const inUtc = (value) => String(value instanceof ICAL.Time ? value.convertToZone(ICAL.Timezone.utcTimezone) : value)
+
 function calendarOf({ attachments }) {
   const { content } = attachments.find(({ mimeType }) => mimeType === "text/calendar")
   const entries = new ICAL.Component(ICAL.parse(Buffer.from(content).toString())).getAllSubcomponents("vevent")
@@ -72,7 +74,7 @@ function calendarOf({ attachments }) {
     Object.fromEntries(
       ["uid", "dtstart", "dtend", "location", "status", "summary", "description"].map((name) => [
         name,
-        String(entry.getFirstPropertyValue(name)),
+        inUtc(entry.getFirstPropertyValue(name)),
       ]),
     ),
   )
@@ -125,7 +127,7 @@ it("a gala's invitation has the organiser's words, the dress code and the note, 
   expect(mail.html).toContain("&lt;b&gt;Come&lt;/b&gt; &amp; {celebrate}")
   expect(shown(mail)).toContain("Thu 14 Jan 2027, 19:00–23:00 Hall Dress: Black tie Parking:")
   expect(hrefs(mail)).toContain("https://example.org/map?a=1&amp;b=2")
-  expect(calendarOf(mail)).toMatchObject([{ dtstart: `${THURSDAY}T19:00:00` }])
+  expect(calendarOf(mail)).toMatchObject([{ dtstart: `${THURSDAY}T19:00:00Z` }])
 })
 
 it("the organiser's subject, opening and welcome text all reach somebody who has said yes, and the notice page", async () => {

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { importScheduleFile } from "@/lib/cli/demo/import-files"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
+import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
 import { openQuestions, writtenBy } from "@/lib/core/imports/schema/preview"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
 import { db } from "@/lib/platform/db"
@@ -165,7 +166,7 @@ test("the export is imported again without a change", async () => {
   expect(await loadQuestions(db(), eventId)).toHaveLength(3)
 })
 
-test("a column with the guest's dish is the guest's answer, and a repeated file keeps a later one", async () => {
+test("a column with the guest's dish is the guest's answer, and a file replaces an entered one only if that is chosen", async () => {
   const { addPeople, table, setCell } = await conference()
   const file = (dish) => `Name,Email,Main course,Bringing a plus-one? Their name,Plus-one's main course
 Ann Young,ann@example.org,Beef,Sam Young,${dish}
@@ -177,7 +178,9 @@ Tom Reed,tom@example.org,Salmon,,`
   accepted(await setCell("Sam Young", "Main course", "Beef"))
   await addPeople(file("Risotto"))
   expect(await dishes()).toMatchObject({ "Sam Young": "Beef" })
-  accepted(await addPeople(file("Salmon")))
+  await addPeople(file("Salmon"))
+  expect(await dishes()).toMatchObject({ "Sam Young": "Beef" })
+  accepted(await addPeople(file("Salmon"), FILE_COUNTS))
   expect(await dishes()).toMatchObject({ "Ann Young": "Beef", "Sam Young": "Salmon" })
 })
 

@@ -31,24 +31,36 @@ function createModel(file) {
   const people = Object.fromEntries(NAMES.map((name) => [name, { ...file[name] }]))
   let queue = NAMES.filter((name) => people[name].Workshop === "Maps")
   let placed = []
+  /** Those who keep Coins while they wait for Maps. */
+  const keeping = new Set()
+  /** "name column" for each answer that no file may replace. */
+  const entered = new Set()
   const comes = (name) => people[name].RSVP === "Yes"
   function settle() {
     placed = placed.filter((name) => comes(name) && queue.includes(name))
     placed = [...new Set([...placed, ...queue.filter(comes)])].slice(0, PLACES)
+    for (const name of placed) keeping.delete(name)
   }
   settle()
   return {
     people,
     settle,
-    change(name, given) {
+    isEntered: (name, column) => entered.has(`${name} ${column}`),
+    change(name, given, isFile = false) {
       const before = people[name]
       const after = { ...before, ...given }
+      const mayDrop = (column) => !(isFile && entered.has(`${name} ${column}`))
       if (after.Ticket === "Friday only" && before.Ticket !== "Friday only") {
-        if (after.Workshop === before.Workshop) after.Workshop = ""
-        if (after.Dinner === "Yes" && before.Dinner === "Yes") after.Dinner = ""
+        if (after.Workshop === before.Workshop && mayDrop("Workshop")) after.Workshop = ""
+        if (after.Dinner === "Yes" && before.Dinner === "Yes" && mayDrop("Dinner")) after.Dinner = ""
       }
-      if (after.Workshop !== before.Workshop)
+      if (after.Workshop !== before.Workshop) {
         queue = [...queue.filter((other) => other !== name), ...(after.Workshop === "Maps" ? [name] : [])]
+        if (before.Workshop === "Coins" && after.Workshop === "Maps" && after.RSVP === "Yes") keeping.add(name)
+        else keeping.delete(name)
+      }
+      for (const column of isFile ? [] : Object.keys(VALUES))
+        if (after[column] !== before[column] || given[column]) entered.add(`${name} ${column}`)
       people[name] = after
     },
     sessionsOf(name) {
@@ -56,7 +68,7 @@ function createModel(file) {
       const [first, second] = [THURSDAY, FRIDAY].map((day) => TICKETS[Ticket].includes(day))
       const all = [
         first && "Keynote",
-        (Workshop === "Coins" || placed.includes(name)) && Workshop,
+        placed.includes(name) ? "Maps" : (Workshop === "Coins" || keeping.has(name)) && "Coins",
         first && "Panel",
         Dinner === "Yes" && "Dinner",
         second && "Closing plenary",
@@ -112,8 +124,11 @@ test.each([1, 3, 8])(
       const about = `step ${step}: ${way} ${name} ${column}=${value}`
       if (way === "import" && file[name][column] !== value && model.people[name][column] !== value) {
         file[name][column] = value
-        accepted(await forum.addPeople(csv()))
-        model.change(name, { [column]: value })
+        const outcome = await forum.addPeople(csv())
+        if (!model.isEntered(name, column)) {
+          accepted(outcome)
+          model.change(name, { [column]: value }, true)
+        }
       } else if (way === "table") {
         const cell = {
           RSVP: ["reply", value === "Yes" ? "COMING" : "DECLINED"],

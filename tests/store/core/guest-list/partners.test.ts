@@ -2,6 +2,7 @@ import { expect, test } from "vitest"
 import { mergePersons } from "@/lib/core/directory/store/merge"
 import { personalCopy } from "@/lib/core/guest-list/queries/personal-copy"
 import { setAnswerCells } from "@/lib/core/guest-list/store/edit"
+import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
 import { writtenBy } from "@/lib/core/imports/schema/preview"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
@@ -94,7 +95,7 @@ test("a partner is somebody else on this list, set by somebody who may edit peop
   expect(await links(eventId)).toEqual(["ab", "ba"])
 })
 
-test("an export changes nothing in its own event, and restores partners who were cleared", async () => {
+test("an export changes nothing in its own event, and restores cleared partners if the file is chosen", async () => {
   const { eventId, addPeople, preview, setCell, list } = await conference()
   accepted(await addPeople(file("Al Orr,a,Kit Orr", "Bo Orr,b,")))
   accepted(await setCell("Al Orr", "partner", "bo orr"))
@@ -103,7 +104,7 @@ test("an export changes nothing in its own event, and restores partners who were
   const text = [sheet.columns.map(({ header }) => header), ...sheet.rows].join("\n")
   expect(writtenBy(await preview(text))).toBe(0)
   accepted(await setCell("Al Orr", "partner", ""))
-  accepted(await addPeople(text))
+  accepted(await addPeople(text, FILE_COUNTS))
   expect(await links(eventId)).toEqual(["ab", "ba"])
 })
 

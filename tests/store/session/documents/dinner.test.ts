@@ -147,7 +147,7 @@ test("meal marks need the right to see personal data, are not stored, and go out
 })
 
 test("a paper is outdated exactly when a value that it prints differs, also without a new version", async () => {
-  const { eventId, questionId, seat, publish, print, page, when } = await makeDinner("Gala")
+  const { eventId, questionId, seat, publish, print, page, when } = await makeDinner("Banquet")
   await seat()
   await publish(1)
   const printAll = async () => {
