@@ -5,7 +5,7 @@ export const SPREADSHEET = "http://schemas.openxmlformats.org/spreadsheetml/2006
 export const XML = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
 
 /** True for text that a spreadsheet program would take for a formula if it were typed. */
-export const looksLikeFormula = (text: string): boolean => /^\s*[=+\-@＝＋－＠]|^[\t\r\n]/.test(text)
+const looksLikeFormula = (text: string): boolean => /^\s*[=+\-@＝＋－＠]|^[\t\r\n]/.test(text)
 
 /** Excel reads _x0041_ as the character with that number. Text that looks like this gets its underscore escaped. */
 const stringItem = (text: string): string =>

@@ -2,6 +2,7 @@ import { runAside } from "@/lib/platform/aside"
 import { isShortText } from "@/lib/platform/short-text"
 import { findPastedUnits } from "../rules/pasted-units"
 
+/** @public The worker process imports it by name. */
 export const findUnitsHere = async (
   text: string,
   units: readonly string[],

@@ -6,7 +6,7 @@ export type Every = (typeof EVERY)[number]
 
 /** Which of a month's Mondays, say, a rule can name. -1 is the last. */
 export const MONTH_WEEKS = [1, 2, 3, 4, -1] as const
-export type MonthWeek = (typeof MONTH_WEEKS)[number]
+type MonthWeek = (typeof MONTH_WEEKS)[number]
 
 export type Repeat = {
   every: Every

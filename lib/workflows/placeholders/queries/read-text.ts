@@ -5,6 +5,7 @@ import { lookupIn } from "../rules/paste/lookup"
 import { compareWithParagraph, type PasteKind, type PasteReading, readPaste } from "../rules/paste/read-paste"
 import type { OfficeKnowledge, ParagraphDifferences } from "../schema/paste"
 
+/** @public The worker process imports it by name. */
 export const readPasteHere = async (
   text: string,
   table: Parameters<typeof readPaste>[1],
@@ -12,7 +13,10 @@ export const readPasteHere = async (
   kind?: PasteKind,
 ): Promise<PasteReading> => readPaste(text, table, lookupIn(known), kind)
 
-/** `throughout`: those of `all` rows that a paragraph has to name. */
+/**
+ * `throughout`: those of `all` rows that a paragraph has to name.
+ * @public The worker process imports it by name.
+ */
 export async function compareParagraphHere(
   text: string,
   { all, throughout }: Readonly<Record<"all" | "throughout", readonly ReplyRow[]>>,

@@ -64,6 +64,7 @@ export async function loadAgendaTable(
 export const loadAgendaUnits = async (actor: Actor): Promise<Candidate[]> =>
   searchableUnits(await loadUnitNames(db(), actor))
 
+/** @public The worker process imports it by name. */
 export async function readAgendaHere(
   lines: readonly string[],
   known: OfficeKnowledge,

@@ -18,6 +18,7 @@ const NO_CONTACT = { name: "", phone: "", email: "" }
 const isListRow = (line: string): boolean =>
   /\t|\d{7}|@/u.test(line) || line.split(/[\s,，()（）]/u).some(isPendingName)
 
+/** @public The worker process imports it by name. */
 export async function readParagraphHere(text: string, known: OfficeKnowledge): Promise<Invited | null> {
   const lines = splitLines(text.trim())
   const lookup = lookupIn(known)

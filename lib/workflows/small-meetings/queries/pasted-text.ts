@@ -15,7 +15,10 @@ export async function readPastedText(
   return readPastedNames(text, tables?.ok ? tables.value[0] : undefined, units)
 }
 
-/** The same for a meeting's form, which also takes `addresses` that stand without a name. */
+/**
+ * The same for a meeting's form, which also takes `addresses` that stand without a name.
+ * @public The worker process imports it by name.
+ */
 export async function readInviteesHere(
   text: string,
   units: readonly string[],
