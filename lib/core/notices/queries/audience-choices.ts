@@ -13,7 +13,8 @@ import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { maySendNotices } from "../policy"
-import { type DailyLimit, loadDailyLimit } from "./daily-limit"
+import type { DailyLimit } from "../schema/daily-limit"
+import { loadDailyLimit } from "./daily-limit"
 
 export type AudienceChoices = {
   event: { id: string; title: string; zone: string }

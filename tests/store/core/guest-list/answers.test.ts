@@ -113,9 +113,7 @@ test("a changed limit moves the waiting list, and tells those whom it moves", as
     return editPlan(saveQuestion)(actor, { ...question, eventId, options: given }, NOW)
   }
   accepted(await limitTo(1))
-  expect(await toldOfPlaces()).toEqual([
-    "Tom Reed: “Maps” is full. You are on its waiting list, and the place in “Coins” is kept until then.",
-  ])
+  expect(await toldOfPlaces()).toEqual(["Tom Reed: “Maps” is full. You are on its waiting list."])
   expect(await schedule("Tom Reed")).not.toContain("Maps")
   accepted(await limitTo(null))
   expect(await schedule("Ida Moss")).toContain("Maps")
@@ -285,7 +283,9 @@ test("somebody whom the organiser puts on a waiting list is told, and so is who 
     first.flatMap(({ payload: { to, text } }) => (text.includes("waiting list for “Maps”") ? to : [])).sort(),
   ).toEqual(["eve@example.org", "ida@example.org"])
   accepted(await setCell("Liam Hart", "Workshop", "Maps"))
-  expect(await toldOfPlaces()).toEqual(["Liam Hart: “Maps” is full. You are on its waiting list."])
+  expect(await toldOfPlaces()).toEqual([
+    "Liam Hart: “Maps” is full. You are on its waiting list, and the place in “Coins” is kept until then.",
+  ])
 })
 
 test("after the undo of a no, somebody whose place has gone is told, and somebody who has it again is not", async () => {
