@@ -50,6 +50,19 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     if (details.joinUrl) lastLink.current = details.joinUrl
   }, [details.joinUrl])
 
+  // A typed passcode is applied to the details as they were before it, so that typing the old one again brings them back.
+  const [beforeTyping, setBeforeTyping] = useState<JoinDetails | null>(null)
+  const typePasscode = (joinPasscode: string): void => {
+    const before = beforeTyping ?? details
+    setBeforeTyping(before)
+    onChange(editJoinDetails(before, { joinPasscode }))
+  }
+  const change = (edit: Partial<JoinDetails>): void => {
+    setBeforeTyping(null)
+    onChange(edit)
+  }
+  const passcodeHint = beforeTyping?.joinDialIn && !details.joinDialIn ? t("dialInDropped") : undefined
+
   const takeInvitation = (event: ClipboardEvent): void => {
     const text = readClipboard(event)
     const invitation = text.length > LONGEST_INVITATION ? "tooLong" : readInvitation(text, officeProfile().country)
@@ -63,7 +76,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     setPasted(invitation)
     if (invitation === "tooLong" || !(hasJoinDetails(invitation.details) || invitation.choices.length > 0)) return
     const keepsCodes = isPlain && [invitation.details.joinUrl, ""].includes(lastLink.current)
-    onChange(keepsCodes ? filledJoinDetails(invitation.details) : invitation.details)
+    change(keepsCodes ? filledJoinDetails(invitation.details) : invitation.details)
   }
   const read = pasted === "tooLong" ? null : pasted
   const taken = JOIN_FIELDS.filter((field) => read?.details[field] && read.details[field] === details[field])
@@ -80,7 +93,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     spellCheck: false,
     maxLength: JOIN_LIMITS[field],
     value: details[field],
-    onChange: ({ target }: { target: { value: string } }) => onChange({ [field]: target.value }),
+    onChange: ({ target }: { target: { value: string } }) => change({ [field]: target.value }),
   })
   return (
     <div className={classNames("grid gap-3 sm:grid-cols-2", className)}>
@@ -96,7 +109,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
         <fieldset className="m-0 grid min-w-0 gap-1 border-0 p-0 sm:col-span-2">
           <legend className="mb-1 p-0 text-sm">{t("choose")}</legend>
           {choices.slice(0, MOST_CHOICES).map((joinUrl) => (
-            <Button key={joinUrl} type="button" className="min-w-0 justify-start" onClick={() => onChange({ joinUrl })}>
+            <Button key={joinUrl} type="button" className="min-w-0 justify-start" onClick={() => change({ joinUrl })}>
               <span className="truncate">{joinUrl}</span>
             </Button>
           ))}
@@ -105,11 +118,8 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       {hasJoinDetails(details) || lastLink.current ? (
         <>
           <TextField {...bind("joinNumber")} />
-          <TextField
-            {...bind("joinPasscode")}
-            onChange={({ target }) => onChange(editJoinDetails(details, { joinPasscode: target.value }))}
-          />
-          <TextField {...bind("joinDialIn")} className="sm:col-span-2" />
+          <TextField {...bind("joinPasscode")} onChange={({ target }) => typePasscode(target.value)} />
+          <TextField {...bind("joinDialIn")} error={passcodeHint} className="sm:col-span-2" />
         </>
       ) : null}
       <p role="status" className="m-0 text-pine text-sm empty:hidden sm:col-span-2">

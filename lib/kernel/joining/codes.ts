@@ -112,5 +112,7 @@ export function chooseCodes(codes: readonly Code[], country: string): Omit<JoinD
 /** The `tel:` address of a dial-in line, with the codes that it dials; "" if it has no number. */
 export function dialAddress(line: string): string {
   const [number] = /\+?\d[\d ().-]{6,}(?:,,[\d,#*]+)?/.exec(line) ?? []
-  return number ? `tel:${number.replace(/[ ().-]/g, "").replaceAll("#", "%23")}` : ""
+  if (!number) return ""
+  const [, pin] = (!DIALLED_CODES.test(number) && /PIN[:：]? ?(\d[\d ]*)/.exec(line)) || []
+  return `tel:${(pin ? `${number},,${pin}#` : number).replace(/[ ().-]/g, "").replaceAll("#", "%23")}`
 }

@@ -36,17 +36,18 @@ export function withoutJoinDetails<T extends SomeJoinDetails>(source: T): Omit<T
   return rest
 }
 
-/**
- * A link and a dial-in line may have the passcode in them, in a form that only the service can write. Without it, the service asks for
- * the passcode.
- */
-const withoutEmbeddedPasscode = ({
-  joinUrl,
-  joinDialIn,
-}: JoinDetails): Pick<JoinDetails, "joinUrl" | "joinDialIn"> => ({
-  joinUrl: joinUrl.replace(/([?&])(?:pwd|p)=[^&#]*&?/, "$1").replace(/[?&](?=#|$)/, ""),
-  joinDialIn: joinDialIn.replace(/(,,\d+#)[\d,*]+#/, "$1"),
-})
+/** A link may have the passcode in a form that only the service can write. Without that, the service asks for it. */
+const withoutLinkPasscode = (joinUrl: string): string =>
+  joinUrl.replace(/([?&])(?:pwd|p)=[^&#]*&?/, "$1").replace(/[?&](?=#|$)/, "")
+
+/** The passcode that a phone dials after the meeting number. */
+const DIALLED_PASSCODE = /(,,\d+#)([,*]*)\d+#/
+
+/** A phone can dial only digits. For any other passcode the service makes a code that we cannot know, so the line is of no use. */
+function withDialledPasscode(line: string, passcode: string): string {
+  if (!/^\d*$/.test(passcode)) return DIALLED_PASSCODE.test(line) ? "" : line
+  return line.replace(DIALLED_PASSCODE, (_, number, pause) => (passcode ? `${number}${pause}${passcode}#` : number))
+}
 
 /** The details after an edit. One that the edit leaves out stays, unless the link that it belonged to is replaced or removed. A new passcode takes the old one out of the others. */
 export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit: SomeJoinDetails): JoinDetails {
@@ -55,8 +56,9 @@ export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit
   for (const field of JOIN_FIELDS) details[field] = edit[field] ?? details[field]
   const isNewPasscode = Boolean(before?.joinPasscode) && details.joinPasscode !== before?.joinPasscode
   if (!isNewPasscode || isRelinked) return details
-  const plain = withoutEmbeddedPasscode(details)
-  return { ...details, ...plain, ...(details.joinDialIn !== before?.joinDialIn && { joinDialIn: details.joinDialIn }) }
+  if (details.joinDialIn === before?.joinDialIn)
+    details.joinDialIn = withDialledPasscode(details.joinDialIn, details.joinPasscode)
+  return { ...details, joinUrl: withoutLinkPasscode(details.joinUrl) }
 }
 
 /** What a notice says of different details: the meeting can now be joined online, no longer can, or is joined in another way. */

@@ -117,19 +117,23 @@ test.each([
     "+44 20 7946 0321,,604118275# United Kingdom · Phone conference ID: 604 118 275#",
     "tel:+442079460321,,604118275%23",
   ],
-  ["(GB) +44 20 7946 0654 PIN: 482 915 337#", "tel:+442079460654"],
+  ["(GB) +44 20 7946 0654 PIN: 482 915 337#", "tel:+442079460654,,482915337%23"],
   ["Ask Tom", ""],
 ])("the line %j dials %j", (line, address) => {
   expect(dialAddress(line)).toBe(address)
 })
 
-test("a typed passcode takes the old one out of the link and the dial-in line", () => {
+test.each([
+  ["777777", "+12125550101,,84105527396#,,,,*777777# US (New York)"],
+  ["", "+12125550101,,84105527396# US (New York)"],
+  ["Roof88", ""],
+])("the typed passcode %j takes the old one out of the link, and leaves the line %j", (joinPasscode, joinDialIn) => {
   const { details } = readInvitation(sample("zoom-17-numbers"))
-  expect(editJoinDetails(details, { ...details, joinPasscode: "777777" })).toEqual({
+  expect(editJoinDetails(details, { ...details, joinPasscode })).toEqual({
     joinUrl: "https://us02web.zoom.us/j/84105527396",
     joinNumber: "841 0552 7396",
-    joinPasscode: "777777",
-    joinDialIn: "+12125550101,,84105527396# US (New York)",
+    joinPasscode,
+    joinDialIn,
   })
 })
 

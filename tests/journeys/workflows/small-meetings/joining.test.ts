@@ -48,6 +48,10 @@ test("a pasted invitation fills the joining details, also from the remarks, and 
     expect.not.stringContaining("602417"),
   ])
   await page.getByLabel("Remarks").fill("")
+  await passcode.fill("Roof88")
+  await seeText(page, "Paste the new invitation")
+  await passcode.fill("602417")
+  expect(await page.getByLabel("By phone").inputValue()).toContain("*602417#")
 
   await paste(link, invitation("teams-with-dial-in"))
   await seeText(page, "Taken from the invitation: Link to join online · Meeting ID · Passcode · By phone")
