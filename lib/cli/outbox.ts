@@ -23,6 +23,7 @@ function describe(backlog: Held, locale: Locale): string {
     t("restore.title"),
     t("restore.backup", { time: backlog.backupMadeAt.toISOString() }),
     backlog.knowsSent ? t("restore.alreadySent", { count: backlog.alreadySent }) : t("restore.sentUnknown"),
+    ...(backlog.sentLater > 0 ? [t("restore.sentLater", { count: backlog.sentLater })] : []),
     t("restore.waiting", { count: backlog.count }),
     ...groups,
     "",

@@ -12,7 +12,7 @@ export async function finishRestore(databaseUrl: string, data: string): Promise<
   const given = process.env.NEXTAUTH_SECRET
   // Erasing finds a person's numbers by digests that are keyed with the secret.
   if (known.erasures.length > 0) process.env.NEXTAUTH_SECRET = sessionSecret(data)
-  const { alreadySent, erasedAgain } = await onDatabase(databaseUrl, async () => {
+  const { alreadySent, sentLater, erasedAgain } = await onDatabase(databaseUrl, async () => {
     const { OPERATOR } = await import("./account")
     const { catchUpAfterRestore } = await import("@/lib/workflows/restore/store/catch-up")
     return catchUpAfterRestore(OPERATOR, known)
@@ -24,8 +24,8 @@ export async function finishRestore(databaseUrl: string, data: string): Promise<
   await rm(unfinishedRestore(data))
   console.log(
     `\n${bilingual(
-      `备份之后已发出、不再发送的消息 ${alreadySent} 条；再次清除个人信息 ${erasedAgain} 人。\n管理员处理之前，系统不发送任何消息。请登录后在“今天”页面处理，或执行 huiwu outbox。`,
-      `Messages sent since the backup, and not repeated: ${alreadySent}. People erased again: ${erasedAgain}.\nNothing is sent until an administrator has decided, on Today or with huiwu outbox.`,
+      `备份中待发而此后已发出、不再发送的消息 ${alreadySent} 条；另有 ${sentLater} 条消息涉及备份之后的修改；再次清除个人信息 ${erasedAgain} 人。\n管理员处理之前，系统不发送任何消息。请登录后在“今天”页面处理，或执行 huiwu outbox。`,
+      `Waiting messages of the backup that had been sent, and are not repeated: ${alreadySent}. Messages about later changes: ${sentLater}. People erased again: ${erasedAgain}.\nNothing is sent until an administrator has decided, on Today or with huiwu outbox.`,
     )}`,
   )
 }

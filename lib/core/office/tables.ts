@@ -7,7 +7,7 @@ export const officeTables = {
   BackupCopy: localTable({}, { belongsTo: "office", key: ["way"], internal: "way place madeAt error" }),
   RestoreHold: localTable(
     {},
-    { belongsTo: "office", internal: "id backupMadeAt restoredAt knowsSent alreadySent erasedAgain" },
+    { belongsTo: "office", internal: "id backupMadeAt restoredAt knowsSent alreadySent sentLater erasedAgain" },
   ),
   SentBeforeRestore: localTable({}, { belongsTo: "office", key: ["digest"], internal: "digest until" }),
   Erasure: localTable({}, { belongsTo: "office", internal: "id byRule" }),

@@ -15,6 +15,7 @@ CREATE TABLE "RestoreHold" (
     "restoredAt" TIMESTAMPTZ(3) NOT NULL,
     "knowsSent" BOOLEAN NOT NULL,
     "alreadySent" INTEGER NOT NULL,
+    "sentLater" INTEGER NOT NULL,
     "erasedAgain" INTEGER NOT NULL,
 
     CONSTRAINT "RestoreHold_pkey" PRIMARY KEY ("id")

@@ -78,12 +78,24 @@ it("nothing leaves until the administrator has decided, and what was sent since 
   expect(await restore()).toMatch(/Nothing is sent until.*huiwu outbox/s)
   expect(await work(10)).toEqual([["deputy0@example.cn"], 1, 1])
   expect(await waitingFor(admin, minute(10), "en")).toMatchObject([{ href: "/admin/channels/restore" }])
-  expect(await huiwu("outbox")).toMatch(/already been sent.*: 2\..*1 +Email.*1 +Webhook/s)
+  expect(await huiwu("outbox")).toMatch(/had been sent.*: 2\..*1 +Email.*1 +Webhook/s)
 
   await huiwu("outbox", "send")
   expect(await work(11)).toEqual([["deputy0@example.cn", "deputy1@example.cn"], 2, 2])
   expect(await waitingFor(admin, minute(11), "en")).toEqual([])
   expect(await db().auditEntry.count({ where: { action: "office.resume_sending" } })).toBe(1)
+})
+
+it("counts the messages that were written and sent after the backup", async () => {
+  await office()
+  await queue("mail", [0])
+  await pumpAt(minute(0))
+  await queue("mail", [1], { at: 5 })
+  await backUp()
+  await queue("mail", [2], { at: 5 })
+  await pumpAt(minute(6))
+  await restore()
+  expect(await huiwu("outbox")).toMatch(/not repeated: 1\..*changes that the backup lacks: 1\./s)
 })
 
 it.each([

@@ -42,6 +42,13 @@ async function markAlreadySent({ messages, webhooks, digests }: KnownBeforeResto
   return count + calls
 }
 
+/** Counts the messages that were sent after the backup and that it knows nothing of. */
+async function countSentLater({ messages, backupMadeAt }: KnownBeforeRestore): Promise<number> {
+  const later = new Set(messages.filter(({ sentAt }) => sentAt > backupMadeAt).map(({ id }) => firstId(id)))
+  for (const { id } of await db().outboxMessage.findMany({ select: { id: true } })) later.delete(firstId(id))
+  return later.size
+}
+
 /** Erases the people whom the backup has brought back, each as far as the first time. Returns how many. */
 async function eraseAgain(operator: SystemActor, { erasures }: KnownBeforeRestore): Promise<number> {
   await db().$executeRaw`
@@ -63,12 +70,16 @@ async function eraseAgain(operator: SystemActor, { erasures }: KnownBeforeRestor
 export async function catchUpAfterRestore(
   operator: SystemActor,
   known: KnownBeforeRestore,
-): Promise<{ alreadySent: number; erasedAgain: number }> {
+): Promise<{ alreadySent: number; sentLater: number; erasedAgain: number }> {
   const where = { id: "hold" }
   const { backupMadeAt, knowsSent } = known
-  const hold = { backupMadeAt, knowsSent, restoredAt: clock.now(), alreadySent: 0, erasedAgain: 0 }
+  const hold = { backupMadeAt, knowsSent, restoredAt: clock.now(), alreadySent: 0, sentLater: 0, erasedAgain: 0 }
   await db().restoreHold.upsert({ where, create: hold, update: hold })
-  const done = { alreadySent: await markAlreadySent(known), erasedAgain: await eraseAgain(operator, known) }
+  const done = {
+    alreadySent: await markAlreadySent(known),
+    sentLater: await countSentLater(known),
+    erasedAgain: await eraseAgain(operator, known),
+  }
   // Erasing calls off rides and tells their drivers, who have heard that before: those messages count as the backup's.
   await db().restoreHold.update({ where, data: { ...done, restoredAt: clock.now() } })
   return done

@@ -1,4 +1,3 @@
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { expect, test } from "vitest"
 import { tellAboutCars } from "@/lib/cars/cars/store/tell"
 import { makeOfficeRoster } from "@/lib/cli/demo/office-roster"
@@ -9,6 +8,7 @@ import { currentEvents } from "@/lib/core/events/queries/current"
 import { eventTitles } from "@/lib/core/events/queries/list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { deleteEvent, setArchived } from "@/lib/core/events/store/remove"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { dutyFactsOf, dutyFor } from "@/lib/day/duty/queries"
 import { officeDutyUntil } from "@/lib/day/duty/queries/today"
@@ -277,6 +277,10 @@ test("a text about duty or a car gives the office's number as its contact, and n
   }
   for (const kind of ["duty", "cars"]) expect(await textOf(kind)).not.toContain("555010")
   const settings = { ...(await officeSettingsOf()), contactPhone: "5550199" }
-  await db().officeSettings.upsert({ where: { id: "office" }, create: { id: "office", settings }, update: { settings } })
+  await db().officeSettings.upsert({
+    where: { id: "office" },
+    create: { id: "office", settings },
+    update: { settings },
+  })
   for (const kind of ["duty", "cars"]) expect(await textOf(kind)).toContain("5550199")
 })

@@ -43,6 +43,9 @@ export default async function AfterRestorePage() {
             <li>
               {backlog.knowsSent ? t("restore.alreadySent", { count: backlog.alreadySent }) : t("restore.sentUnknown")}
             </li>
+            {backlog.sentLater > 0 ? (
+              <li className="font-semibold">{t("restore.sentLater", { count: backlog.sentLater })}</li>
+            ) : null}
             <li>{t("restore.erasedAgain", { count: backlog.erasedAgain })}</li>
             <li>{t("restore.checkAccess")}</li>
           </ul>
