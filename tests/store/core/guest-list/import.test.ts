@@ -82,6 +82,20 @@ test("a new value of a known choice is a question", async () => {
   expect(openQuestions(next).map(({ data }) => data.value)).toEqual(["Cions"])
 })
 
+test.each([
+  ["in capitals", (headings) => headings.toUpperCase()],
+  ["with other spaces", (headings) => headings.replace("Main course", "Maincourse")],
+])("headings typed again %s name the same columns", async (_, retype) => {
+  const { addPeople, addProgramme, table } = await conference()
+  const headings = "Name,Email,Reply,Workshop,Main course"
+  const rows = "\nAnn Young,ann@example.org,Yes,Maps,Beef\nTom Reed,tom@example.org,Yes,Coins,Salmon"
+  await addProgramme()
+  accepted(await addPeople(headings + rows))
+  const before = await table()
+  accepted(await addPeople(retype(headings) + rows.replace("Beef", "Salmon")))
+  expect(await table()).toEqual({ ...before, "Ann Young": { ...before["Ann Young"], "Main course": "Salmon" } })
+})
+
 test("the latest row counts, an emptied cell withdraws, and a repeated file overwrites no later answer", async () => {
   const { addPeople, addProgramme, setCell, preview, table } = await conference()
   await addProgramme()

@@ -68,6 +68,22 @@ const OF_SESSIONS = /workshop|session|track|stream|breakout|seminar|tour|class|�
 const NO_BOOKING =
   /speak|present|chair|moderat|title|interest|wait|note|comment|second choice|\btable\b|演讲|主持|题目|候补|备注|桌/i
 
+const headingKey = (heading: string): string => heading.normalize("NFKC").toLowerCase().replace(/\s/g, "")
+
+/** Whether a heading is among the known ones, whatever its capitals and spaces. */
+export const hasHeading = (known: readonly string[], heading: string): boolean =>
+  known.some((other) => headingKey(other) === headingKey(heading))
+
+/** The question that a column answers. One that another column of the file names exactly belongs to that column. */
+const findQuestion = (heading: string, headings: readonly string[], { questions }: EventAsks): Question | undefined =>
+  questions.find((known) => known.heading === heading) ??
+  questions.find(({ label }) => label === heading) ??
+  questions.find((known) => {
+    const names = [known.heading, known.label]
+    const first = headings.find((other) => hasHeading(names, other))
+    return first === heading && !headings.some((other) => names.includes(other))
+  })
+
 /** How many cells have each text, by heading. A column without any text is there too. */
 function tally(entries: readonly Entry[]): Map<string, Map<string, number>> {
   const columns = new Map<string, Map<string, number>>()
@@ -87,7 +103,7 @@ function proposeUse(heading: string, counts: ReadonlyMap<string, number>, event:
   const all = cells(() => true)
   const [yes = 0, no = 0] = [ACCEPTS, DECLINES].map((words) => cells((text) => words.test(text)))
   if (daysAskedIn(heading, event.days).length > 0) return "day"
-  if (event.ticketHeadings.includes(heading) || holdsTickets(heading, texts, event.days)) return "days"
+  if (hasHeading(event.ticketHeadings, heading) || holdsTickets(heading, texts, event.days)) return "days"
   if (MEAL.test(heading) && OF_GUEST.test(heading)) return "guestMeal"
   if (GUEST_HEADING.test(heading)) return "guests"
   if (event.replyHeadings.has(heading)) return "reply"
@@ -119,7 +135,7 @@ export function askGroupsAreParties(entries: readonly Entry[], event: EventAsks,
   const heading = columns.find(({ use }) => use === "groupName")?.heading
   if (!heading) return undefined
   const cells = entries.flatMap(({ values }) => values.groupName || [])
-  const wasParty = event.partyHeadings.includes(heading)
+  const wasParty = hasHeading(event.partyHeadings, heading)
   const proposed = wasParty ? "party" : proposeGroupUse(cells)
   if (!proposed) return undefined
   const areGroups = !wasParty && cells.some((name) => event.groupNames.includes(name))
@@ -144,12 +160,11 @@ function findNaming(entries: readonly Entry[], heading: string): "none" | "oneWa
 export function readColumns(entries: readonly Entry[], event: EventAsks, ask: Ask): AnswerColumn[] {
   let room = GUEST_LIST_LIMITS.questions - event.questions.length
   const tallied = tally(entries)
-  const hasMeal = [...tallied.keys()].some((heading) => MEAL.test(heading) && !OF_GUEST.test(heading))
+  const headings = [...tallied.keys()]
+  const hasMeal = headings.some((heading) => MEAL.test(heading) && !OF_GUEST.test(heading))
   const columns = Array.from(tallied, ([heading, counts]): AnswerColumn => {
     const texts = [...counts.keys()]
-    const question =
-      event.questions.find((known) => known.heading === heading) ??
-      event.questions.find(({ label }) => label === heading)
+    const question = findQuestion(heading, headings, event)
     const cells = entries.flatMap(({ row }) => row.kept.find((cell) => cell.heading === heading)?.text ?? [])
     // An earlier import may have taken parties for a choice.
     if (question?.kind === "CHOICE" && !question.isAsked && !namesSessions(question) && hasSmallSet(cells)) {
@@ -157,9 +172,11 @@ export function readColumns(entries: readonly Entry[], event: EventAsks, ask: As
       if (ask(doubt) === "party") return { heading, texts, use: "party", isKept: hasLargeSet(cells) }
     }
     if (question) return { heading, texts, question, use: question.kind === "MULTIPLE" ? "CHOICE" : question.kind }
-    const own = (["reply", "days", "guests", "host"] as const).find((use) => event.ownHeadings[use].includes(heading))
+    const own = (["reply", "days", "guests", "host"] as const).find((use) =>
+      hasHeading(event.ownHeadings[use], heading),
+    )
     const isParty =
-      event.partyHeadings.includes(heading) || (!event.replyHeadings.has(heading) && holdsParties(heading, cells))
+      hasHeading(event.partyHeadings, heading) || (!event.replyHeadings.has(heading) && holdsParties(heading, cells))
     const naming = findNaming(entries, heading)
     const ofParty = isParty ? "party" : HOST_HEADING.test(heading) ? "host" : naming === "mutual" ? "guests" : null
     const found = own ?? ofParty ?? proposeUse(heading, counts, event)

@@ -7,7 +7,7 @@ import { splitParty } from "@/lib/core/people/rules/import/party"
 import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
 import { NO, type QuestionKind, YES } from "../../schema"
 import type { PartnerChange } from "../partners"
-import { type AnswerColumn, askGroupsAreParties, type EventAsks, readColumns } from "./columns"
+import { type AnswerColumn, askGroupsAreParties, type EventAsks, hasHeading, readColumns } from "./columns"
 import { compareAnswers, type PersonAnswers, type Stored } from "./compare"
 import { compareCouples } from "./couples"
 import { compareParties } from "./parties"
@@ -44,7 +44,7 @@ const REGISTERED = {
 
 /** The name of a ticket says more than its days. */
 const isTicket = ({ use, heading }: AnswerColumn, event: EventAsks): boolean =>
-  use === "days" && !event.ownHeadings.days.includes(heading)
+  use === "days" && !hasHeading(event.ownHeadings.days, heading)
 
 /** A form's export has a choice in nearly every row. A list of invitees has only those that are known so far. */
 const COMPLETE_SHARE = 0.9
@@ -156,7 +156,7 @@ export class AnswerImport {
     this.#people = compareAnswers({ rows, people, columns: this.#columns }, stored, this.event)
     // An export's column of guests says nothing about partners.
     const mayClear = this.#columns.some(
-      ({ use, heading }) => use === "guests" && !this.event.ownHeadings.guests.includes(heading),
+      ({ use, heading }) => use === "guests" && !hasHeading(this.event.ownHeadings.guests, heading),
     )
     comparePartners({ rows, people, mayClear }, stored, this.#people)
     const file = { rows, people, found: this.#people, heading: this.#partyHeading }
