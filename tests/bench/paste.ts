@@ -27,6 +27,7 @@ import { prepared } from "./prepared"
 
 const LONGEST_BLOCK = 250
 const BENCHED = ["digits", "spaces", "han", "punctuation", "names", "replies"]
+const BLANK = { endDay: "", roomId: "" }
 
 type Reads = Partial<Record<keyof typeof PASTE_READERS, (text: string) => Promise<unknown>>>
 
@@ -70,7 +71,7 @@ async function serverReads(actor: UserActor): Promise<Reads> {
     "people of an agenda item": (text) => previewAgenda(actor, { meetingId, text, isNameList: true }, now),
     "group chat": (text) =>
       chain(actor, { eventId, noticeId: null, answers: {}, file: { name: "chat.txt", bytes: Buffer.from(text) } }),
-    "names of a meeting": (text) => previewMeeting(actor, previewInput.parse({ ...form, names: text }), now),
+    "names of a meeting": (text) => previewMeeting(actor, previewInput.parse({ ...form, ...BLANK, names: text }), now),
     "names of a quick chart": (text) => previewQuickChart(actor, quickChartInput.parse({ names: text }), "zh-CN"),
     "guests of a visit": readPeopleAside,
     "units of a group": (pasted) => saveUnitGroup(actor, { groupId: "", name: "各单位", units: [], pasted }),

@@ -46,12 +46,18 @@ export function isSpelledWithin(word: string, unit: string): boolean {
   return signs.length > 2 && found === signs.length
 }
 
+/** A name and its short form begin alike, so most units are ruled out without being taken apart. */
+function unitsNear(word: string, units: readonly string[]): string[] {
+  const first = coreOf(word).core.charAt(0)
+  return units.filter((unit) => unit.includes(first))
+}
+
 /** The units that a word may mean. The 市 of 市监局 looks like a place, so a looser reading follows the strict one. */
 export function unitsMeant(word: string, units: readonly string[]): string[] {
   if (units.includes(word)) return [word]
-  const strict = units.filter((unit) => mayStandFor(word, unit))
+  const strict = unitsNear(word, units).filter((unit) => mayStandFor(word, unit))
   if (strict.length > 0 || /[\d一二三四五六七八九十]/u.test(word)) return strict
-  return units.filter((unit) => isSpelledWithin(word, unit) && unit.at(-1) === word.at(-1))
+  return units.filter((unit) => unit.at(-1) === word.at(-1) && isSpelledWithin(word, unit))
 }
 
 /** Towns are not abbreviated, and 公安局交通管理局 is a part of 公安局, not its full name. */
@@ -75,7 +81,7 @@ export function matchUnit(typed: string, units: readonly string[]): { sure: stri
   const longer = unitsMeant(typed, units)
   return {
     sure: longer.filter((unit) => isSurelyShortFor(typed, unit)),
-    possible: longer.length > 0 ? longer : units.filter((unit) => isSurelyShortFor(unit, typed)),
+    possible: longer.length > 0 ? longer : unitsNear(typed, units).filter((unit) => isSurelyShortFor(unit, typed)),
   }
 }
 
