@@ -95,14 +95,16 @@ const replyForm = <Input>(
   store: (actor: InEvent, input: Input, now: Date) => Promise<Outcome<unknown>>,
 ) => staffForm<Input, InEvent>(name, schema, store)
 
+const sentLines = z.object({ lines: z.string(), source: z.enum(["page", "file"]).optional() })
+
 /** A unit's own link sends these too. */
 export const REPLY_FORMS = {
   "unit-reply": replyForm("unit_reply", replyLine, (actor, line, now) =>
     takeReplies(actor, { eventId: actor.eventId, lines: [line], isTyped: true }, now),
   ),
-  "unit-replies": replyForm("unit_replies", z.object({ lines: z.string() }), async (actor, { lines }, now) => {
+  "unit-replies": replyForm("unit_replies", sentLines, async (actor, { lines, source }, now) => {
     const input = readInput(repliesInput, { eventId: actor.eventId, lines: parsed(lines) })
-    return input.ok ? takeReplies(actor, input.value, now) : input
+    return input.ok ? takeReplies(actor, { ...input.value, isFile: source === "file" }, now) : input
   }),
   "give-name": replyForm("give_name", giveNameInput, giveName),
   "unit-places": staffForm<PlacesAnswer, InEvent>("unit_places", placesAnswer, answerForPlaces, "placesSaved"),

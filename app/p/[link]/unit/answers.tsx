@@ -133,7 +133,7 @@ export async function previewPage(at: UnitReader, request: Request): Promise<Res
     { home, eventId, title },
     <>
       <p className="m-0 whitespace-pre-line">{said.join("\n")}</p>
-      {lines.length > 0 ? <LinesForm at={at} lines={lines} label={t("confirm")} /> : uploadForm}
+      {lines.length > 0 ? <LinesForm at={at} lines={lines} label={t("confirm")} source="file" /> : uploadForm}
     </>,
   )
   return answerWithPage(request, preview)

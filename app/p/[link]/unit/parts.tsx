@@ -98,12 +98,18 @@ export const LinesForm = ({
   at,
   lines,
   label,
+  source = "page",
 }: {
   at: UnitPlace
   lines: readonly Partial<ReplyLine>[]
   label: string
+  source?: "page" | "file"
 }) => (
-  <ReplyForm at={at} name="unit-replies" fields={{ lines: JSON.stringify(lines, (_, value) => value || undefined) }}>
+  <ReplyForm
+    at={at}
+    name="unit-replies"
+    fields={{ source, lines: JSON.stringify(lines, (_, value) => value || undefined) }}
+  >
     <Send>{label}</Send>
   </ReplyForm>
 )

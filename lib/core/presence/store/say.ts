@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
-import { hasGuestList, takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
+import { takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
 import { hasEventBegun } from "@/lib/core/events/rules/under-way"
 import { eventSettings } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
@@ -138,16 +138,15 @@ export async function writeAnswer(
   return accept({ eventId, presenceId, changed })
 }
 
-/** What somebody says about the whole event is their reply on its guest list. */
+/** What somebody says about the whole event is their reply, which a file could replace. */
 async function recordReplyOrigin(
   tx: Tx,
   actor: Actor,
-  { id, event }: LockedPerson,
+  { id }: LockedPerson,
   { meetingId, from }: Pick<Presence, "meetingId" | "from">,
   now: Date,
 ): Promise<void> {
-  if (meetingId === null && from === null && hasGuestList({ ...event, settings: eventSettings.parse(event.settings) }))
-    await recordOrigins(tx, [{ id, key: "reply" }], sourceOf(actor), now)
+  if (meetingId === null && from === null) await recordOrigins(tx, [{ id, key: "reply" }], sourceOf(actor), now)
 }
 
 /** `now` if somebody comes back from leave that has begun. Only the office can take back leave whose time is over. */

@@ -41,8 +41,7 @@ async function importerFor(tx: Tx, actor: Actor, eventId: string, { cannotAsk = 
         select: { id: true, person: { select: { name: true } } },
       })
   const withoutSex = new Map(lacking.map(({ id, person }) => [id, person.name]))
-  // A unit's link cannot be asked, and its receipt never replaces a standing answer of the person's own.
-  const entered = isLinkHolder(actor) ? undefined : await loadEnteredAnswers(tx, eventId)
+  const entered = await loadEnteredAnswers(tx, eventId)
   function judge(rows: readonly ReceiptRow[]): Judged<ReplyLine[]> {
     const { writes, notes } = planReplies(rows, context, kept, cannotAsk, found?.gathering, entered)
     return { writes, notes: [...notes, ...sexNotes(writes, withoutSex)] }

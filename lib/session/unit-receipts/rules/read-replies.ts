@@ -20,7 +20,7 @@ import { identifyingKept } from "./identifying"
 import { impliedAnswer, impliedNights, nightsOfStay } from "./implied"
 import type { ReceiptContext, ReceiptRow } from "./list"
 import { needsInRemark, type Substitute, substituteIn, withSubstitute } from "./remarks"
-import { answersAgree } from "./replies"
+import { undoesEntry } from "./replies"
 import { refusedValue } from "./reply-cells"
 import { codeOfMember } from "./sheet"
 
@@ -106,15 +106,14 @@ function changesOf(before: UnitReply, after: UnitReply): Change[] {
   }))
 }
 
-/**
- * False if the file would replace a reply that somebody entered or withdrew, and the user has not chosen that. A person's standing
- * answer is no such case: the receipt is stored beside it.
- */
-function replacesReply(row: ReceiptRow, member: UnitMember, given: UnitReply, origin?: Origin): boolean {
-  const { reply, presenceId, standing, name } = member
+/** Whether the user has chosen the file's answer over one that somebody entered or withdrew. */
+function replacesReply(
+  row: ReceiptRow,
+  { reply, standing, name }: UnitMember,
+  given: UnitReply,
+  origin: Origin,
+): boolean {
   const isWithdrawn = standing === "unanswered"
-  if (!origin || !(isWithdrawn || (reply && presenceId === reply.presenceId && !answersAgree(reply, given))))
-    return true
   const word = ({ answer }: UnitReply) => ({ word: `unitReceipts.values.${answer}` })
   const change = {
     label: { word: "unitReceipts.fields.answer" },
@@ -169,7 +168,9 @@ export function planReplies(
     if (seen.size >= MOST_RECEIPT_LINES) return row.note(null, "reply_too_many", "error", { most: MOST_RECEIPT_LINES })
     seen.set(member.id, row.number)
     const { reply, presenceId } = member
-    if (!replacesReply(row, member, read.data, entered?.get(member.id)?.reply)) return row.settle("unchanged")
+    const origin = entered?.get(member.id)?.reply
+    if (origin && undoesEntry(member, read.data, origin, cannotAsk) && !replacesReply(row, member, read.data, origin))
+      return row.settle("unchanged")
     const stored = kept.get(member.id) ?? []
     row.kept = joinKept(identifyingKept(row, member, stored), row.kept)
     const changes = reply ? [...changesOf(reply, read.data), ...updateKept(stored, row.kept).changes] : []

@@ -1,6 +1,7 @@
 import type { Say } from "next-intl"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
 import type { Participant } from "@/lib/core/people/schema"
+import type { Origin } from "@/lib/core/people/schema/origins"
 import type { AnswerFields } from "@/lib/core/presence/schema"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { pick } from "@/lib/kernel/pick"
@@ -12,6 +13,23 @@ export const unitsOfPerson = ({ category, groupName, unit, standsForId }: Partic
 
 export const answersAgree = (a: Pick<AnswerFields, "answer" | "substituteName">, b: typeof a): boolean =>
   a.answer === b.answer && (a.answer !== "SUBSTITUTE" || a.substituteName === b.substituteName)
+
+/**
+ * Whether a file's answer would undo what somebody entered or withdrew. A person's standing answer is no such case, because the
+ * receipt is stored beside it. A unit may correct with a file what it typed itself.
+ */
+export function undoesEntry(
+  member: UnitMember,
+  given: UnitReply,
+  origin: Origin | undefined,
+  isUnit: boolean,
+): boolean {
+  const { reply, presenceId, standing } = member
+  if (!origin) return false
+  if (standing === "unanswered") return presenceId === "" && (given.answer !== "ATTEND" || reply?.answer === "ATTEND")
+  if (isUnit && origin.source !== "ORGANISER") return false
+  return reply !== null && presenceId === reply.presenceId && !answersAgree(reply, given)
+}
 
 type Typed = Pick<AnswerFields, "answer" | "reason" | "substituteName">
 

@@ -2,11 +2,11 @@ import type { z } from "zod"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
-import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { KEPT_LIMITS, keptColumns } from "@/lib/core/imports/schema/kept"
 import { aboutOfNotice } from "@/lib/core/notices/store/answer"
+import { loadEnteredAnswers } from "@/lib/core/people/queries/origins"
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { recordOrigins } from "@/lib/core/people/store/origins"
 import { decideAnswer } from "@/lib/core/presence/rules/answer"
@@ -31,7 +31,7 @@ import { workerIn } from "@/lib/session/tasks/store/worker"
 import { openNoticesOf } from "../queries/open-notices"
 import { replyMarksOf } from "../queries/unit-page"
 import { answerableBy, keptOfReplies, unitMembersOf, waitingRepliesOf } from "../queries/units"
-import { contradictsAttending, memberSeen, needsOfReply } from "../rules/replies"
+import { contradictsAttending, memberSeen, needsOfReply, undoesEntry } from "../rules/replies"
 import { replyTable } from "../rules/sheet"
 import {
   type adoptRepliesInput,
@@ -63,7 +63,7 @@ async function sayForMember(
     : refuse({ code: "no_such_person" })
 }
 
-/** `isTyped`: in the form of one person. */
+/** `isTyped`: in the form of one person. `isFile`: read from a file or a pasted table. */
 type Replies = z.output<typeof repliesInput> & { readonly isTyped?: boolean; readonly isFile?: boolean }
 
 /** `takeReplies` in a transaction that has locked the event. */
@@ -78,11 +78,14 @@ export async function writeReplies(
   if (await isCalledOff(eventId, tx)) return refuse({ code: "called_off" })
   if (isLinkHolder(actor) && (await isPastReplies(eventId, null, now, tx))) return refuse({ code: "replies_closed" })
   const marks = await replyMarksOf(found.members, tx)
+  // The office's import is planned anew in this transaction. A unit confirms the lines of a page, which may be old.
+  const entered = isFile && isLinkHolder(actor) ? await loadEnteredAnswers(tx, eventId) : null
   for (const { participationId, keptColumns: further = [], ...content } of lines) {
     const member = found.members.find(({ id }) => id === participationId)
     if (!member) return refuse({ code: "no_such_person" })
     const sound = decideAnswer(null, content, member.category, found.gathering)
     if (!sound.ok) return sound
+    if (undoesEntry(member, content, entered?.get(member.id)?.reply, true)) continue
     const { reply } = member
     if (isTyped && contradictsAttending(content, reply)) return refuse({ code: "attends_with_reason", input: "answer" })
     // The same file sent again asks for nothing again, also after a refusal. After a move it is the answer to that.
@@ -100,8 +103,7 @@ export async function writeReplies(
         ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
         : null
     if (receipt && !receipt.ok) return receipt
-    if (receipt?.value.changed && isFile && hasGuestList(found.event))
-      await recordOrigins(tx, [{ id: participationId, key: "reply" }], "FILE", now)
+    if (receipt?.value.changed && isFile) await recordOrigins(tx, [{ id: participationId, key: "reply" }], "FILE", now)
     const adopted = isSame(reply ? needsOfReply(reply) : {}, needsOfReply(content)) && (reply?.adopted ?? true)
     const data = {
       content,
