@@ -1,3 +1,4 @@
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
@@ -24,6 +25,10 @@ function describe(backlog: Held, locale: Locale): string {
     t("restore.backup", { time: backlog.backupMadeAt.toISOString() }),
     backlog.knowsSent ? t("restore.alreadySent", { count: backlog.alreadySent }) : t("restore.sentUnknown"),
     ...(backlog.sentLater > 0 ? [t("restore.sentLater", { count: backlog.sentLater })] : []),
+    ...(backlog.affected.length > 0 ? [t("restore.affected.lead")] : []),
+    ...backlog.affected.map(({ title, names }) =>
+      `  ${title || t("restore.loss.topic")}: ${listed(names, locale)}`.replace(/\p{Cc}/gu, " "),
+    ),
     t("restore.waiting", { count: backlog.count }),
     ...groups,
     "",

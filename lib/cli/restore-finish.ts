@@ -10,8 +10,8 @@ export async function finishRestore(databaseUrl: string, data: string): Promise<
   const known = await readUnfinishedRestore(data)
   if (!known) return
   const given = process.env.NEXTAUTH_SECRET
-  // Erasing finds a person's numbers by digests that are keyed with the secret.
-  if (known.erasures.length > 0) process.env.NEXTAUTH_SECRET = sessionSecret(data)
+  // Erasing finds a person's numbers by digests that are keyed with the secret, and new links are made with it.
+  if (known.erasures.length > 0 || known.knowsSent) process.env.NEXTAUTH_SECRET = sessionSecret(data)
   const { alreadySent, sentLater, erasedAgain } = await onDatabase(databaseUrl, async () => {
     const { OPERATOR } = await import("./account")
     const { catchUpAfterRestore } = await import("@/lib/workflows/restore/store/catch-up")

@@ -5,6 +5,7 @@ import { existsSync } from "node:fs"
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises"
 import path from "node:path"
 import { MESSAGE_DIGEST, SAME_REMINDER_HOURS } from "@/lib/core/notices/rules/sent-before"
+import { linkActorId } from "@/lib/kernel/actor"
 import { readErasures } from "@/lib/platform/backup/erasures"
 import { withClient } from "@/lib/platform/postgres/connection"
 import { type KnownBeforeRestore, knownBeforeRestore } from "@/lib/workflows/restore/schema"
@@ -25,14 +26,26 @@ export const readKnown = (
   folders: readonly string[],
 ): Promise<KnownBeforeRestore> =>
   withClient(databaseUrl, async (client) => {
-    const from = async (table: string, sql: string, values: unknown[] = []): Promise<unknown[] | null> =>
+    const from = async <Row>(table: string, sql: string, values: unknown[] = []): Promise<Row[] | null> =>
       (await client.query("SELECT WHERE to_regclass($1) IS NULL", [`"${table}"`])).rowCount
         ? null
         : (await client.query(sql, values)).rows
     const accounts = await from("User", `SELECT FROM "User" LIMIT 1`)
     const messages = await from(
       "OutboxMessage",
-      `SELECT id, "sentAt", to_jsonb(message)->>'providerId' AS "providerId" FROM "OutboxMessage" message WHERE "sentAt" IS NOT NULL`,
+      `SELECT id, "sentAt", to_jsonb(message)->>'providerId' AS "providerId",
+         CASE WHEN kind <> 'reminder' AND to_jsonb(message)->>'byJob' IS DISTINCT FROM 'true' THEN payload->>'pageOf' END AS "readerId"
+       FROM "OutboxMessage" message WHERE "sentAt" IS NOT NULL`,
+    )
+    const toldByHand = await from<{ id: string }>(
+      "HandMessage",
+      `SELECT DISTINCT "participationId" AS id FROM "HandMessage" WHERE "createdAt" > $1 AND "toldAt" IS NOT NULL AND kind <> 'reminder'`,
+      [backupMadeAt],
+    )
+    const answered = await from<{ id: string }>(
+      "AuditEntry",
+      `SELECT DISTINCT substr("actorId", length($2) + 1) AS id FROM "AuditEntry" WHERE at > $1 AND starts_with("actorId", $2)`,
+      [backupMadeAt, linkActorId("")],
     )
     const digests = await from(
       "OutboxMessage",
@@ -56,6 +69,7 @@ export const readKnown = (
       backupMadeAt,
       knowsSent: Boolean(accounts?.length),
       messages: messages ?? [],
+      activeIds: [...(toldByHand ?? []), ...(answered ?? [])].map(({ id }) => id),
       webhooks: webhooks ?? [],
       digests: [...(digests ?? []), ...(earlierDigests ?? [])],
       erasures: [...(erasures ?? []), ...(await Promise.all(folders.map(readErasures))).flat()],
@@ -71,6 +85,7 @@ export async function noteRestore(databaseUrl: string, data: string, file: strin
         backupMadeAt,
         knowsSent: earlier.knowsSent,
         messages: [...earlier.messages, ...now.messages],
+        activeIds: [...earlier.activeIds, ...now.activeIds],
         webhooks: [...earlier.webhooks, ...now.webhooks],
         digests: [...earlier.digests, ...now.digests],
         erasures: [...earlier.erasures, ...now.erasures],

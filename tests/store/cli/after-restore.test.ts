@@ -6,7 +6,10 @@ import { loadBackup } from "@/lib/cli/backup-load"
 import { main } from "@/lib/cli/main"
 import { finishRestore } from "@/lib/cli/restore-finish"
 import { noteRestore, readKnown } from "@/lib/cli/restore-known"
+import { writeAudit } from "@/lib/core/audit/store"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { passOver } from "@/lib/core/notices/store/outage"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { sendWebhooks } from "@/lib/core/webhooks/store/send"
 import { clock, followClock } from "@/lib/platform/clock"
@@ -96,6 +99,42 @@ it("counts the messages that were written and sent after the backup", async () =
   await pumpAt(minute(6))
   await restore()
   expect(await huiwu("outbox")).toMatch(/not repeated: 1\..*changes that the backup lacks: 1\./s)
+})
+
+it("asks those who were told or who replied after the backup to check, and nobody else", async () => {
+  const { smtp } = await office()
+  const { eventId, people, organiser } = await smallSession()
+  await db().person.updateMany({ data: { email: "", phone: "" } })
+  for (const name of ["王伟", "李龚", "张三", "赵四"])
+    await db().person.updateMany({ where: { name }, data: { email: `${people[name]}@example.cn` } })
+  const { event } = await eventFor(organiser, eventId)
+  const words = () => ({ title: "会场调整", body: "改在三楼。", lines: [] })
+  const tell = (key, name, later) =>
+    transaction((tx) => tellPeople(tx, event, { key, to: [people[name]], words }, minute(later)))
+  await tell("change:1", "张三", -1)
+  await backUp()
+
+  followClock(minute(5).getTime())
+  await tell("change:2", "王伟", 5)
+  await tell("change:3", "周海燕", 5)
+  await db().handMessage.updateMany({ data: { toldAt: minute(5) } })
+  await tell("reminder:1", "赵四", 5)
+  const self = { kind: "delegate", eventId, participationId: people.李龚, name: "李龚" } as const
+  const subject = { kind: "participation", id: people.李龚, title: "李龚" }
+  await transaction((tx) => writeAudit(tx, self, { eventId, action: "presence.answer", subject }))
+  await pumpAt(minute(6))
+  const before = smtp.received.length
+  await restore()
+
+  const [, names] = /must be added again\.\n.*: (.*)/.exec(await huiwu("outbox"))
+  expect(names.match(/\p{Script=Han}+/gu).sort()).toEqual(["周海燕", "李龚", "王伟"])
+  await huiwu("outbox", "discard-old")
+  await pumpAt(minute(10))
+  const asked = smtp.received.slice(before).flatMap(({ to }) => to)
+  expect(asked.sort()).toEqual([`${people.王伟}@example.cn`, `${people.李龚}@example.cn`].sort())
+  expect(await db().handMessage.findMany()).toMatchObject([
+    { participationId: people.周海燕, words: { title: "请核对您的安排" } },
+  ])
 })
 
 it.each([

@@ -39,9 +39,9 @@ export async function enqueue(tx: Tx, messages: readonly OutgoingMail[], now: Da
     rows.map(({ dedupeKey }) => dedupeKey),
   )
   return tx.$executeRaw`
-      INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "urgentBy", "orderKey", channel, fallback, round, "nextTryAt", "createdAt")
+      INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "urgentBy", "orderKey", channel, fallback, round, "nextTryAt", "createdAt", "byJob")
       SELECT id, kind, "dedupeKey", payload, "urgentBy", "orderKey", coalesce(channel, 'mail'), coalesce(fallback, '{}'), coalesce(round, ''),
-        coalesce("nextTryAt", ${now}), ${now}
+        coalesce("nextTryAt", ${now}), ${now}, ${isInJob()}
       FROM json_populate_recordset(NULL::"OutboxMessage", ${JSON.stringify(rows)}::json)
       ${isInJob() ? unlessSentBeforeRestore(now) : Prisma.empty} ON CONFLICT DO NOTHING`
 }

@@ -2,12 +2,25 @@ import { mayEditOffice } from "@/lib/core/office/policy"
 import type { RestoreHold } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import type { HeldGroup } from "../schema"
+import { type Affected, type HeldGroup, LOSS_ROUND } from "../schema"
 
 const SHOWN_GROUPS = 200
 
 /** `groups` are the largest ones, and `count` is the number of all waiting messages. */
-export type Held = RestoreHold & { readonly groups: readonly HeldGroup[]; readonly count: number }
+export type Held = RestoreHold & {
+  readonly groups: readonly HeldGroup[]
+  readonly count: number
+  readonly affected: readonly Affected[]
+}
+
+const loadAffected = ({ restoredAt }: RestoreHold): Promise<Affected[]> =>
+  db().$queryRaw`
+    SELECT e.id AS "eventId", e."shortTitle" AS title, array_agg(person.name ORDER BY person.name) AS names
+    FROM "Participation" place JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = place."eventId"
+    WHERE place.id IN (
+      SELECT payload->>'pageOf' FROM "OutboxMessage" WHERE kind = ${LOSS_ROUND} AND "createdAt" > ${restoredAt}
+      UNION SELECT "participationId" FROM "HandMessage" WHERE kind = ${LOSS_ROUND} AND "createdAt" > ${restoredAt})
+    GROUP BY e.id ORDER BY e."startsOn", e.id`
 
 /** The restore that holds all sending, with what waits. Null when there is none, or the actor does not administer the office. */
 export async function heldFor(actor: Actor): Promise<Held | null> {
@@ -23,5 +36,5 @@ export async function heldFor(actor: Actor): Promise<Held | null> {
       FROM "OutboxMessage" WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused
       UNION ALL SELECT 'webhook', kind, "createdAt" FROM "WebhookDelivery" WHERE "sentAt" IS NULL AND "failedAt" IS NULL) waiting
     GROUP BY 1, 2, 3 ORDER BY 4 DESC, 1, 2, 3 LIMIT ${SHOWN_GROUPS}`
-  return { ...hold, groups, count: groups[0]?.all ?? 0 }
+  return { ...hold, groups, count: groups[0]?.all ?? 0, affected: readsSubjects ? await loadAffected(hold) : [] }
 }

@@ -1,3 +1,4 @@
+import { addMilliseconds } from "date-fns"
 import { markSent } from "@/lib/core/notices/store/settle"
 import { type SystemActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { SENDING_CHANNELS, type SendingChannel } from "@/lib/kernel/channels"
@@ -6,6 +7,7 @@ import { db } from "@/lib/platform/db"
 import { formerPlaces } from "@/lib/workflows/privacy/queries/former-places"
 import { eraseByRule } from "@/lib/workflows/privacy/store/erase"
 import type { KnownBeforeRestore } from "../schema"
+import { tellOfLoss } from "./tell"
 
 /** A message that goes on by another channel gets that channel's name added to its id. */
 const FALLBACKS = new RegExp(`(?:-(?:${SENDING_CHANNELS.join("|")}))+$`)
@@ -42,11 +44,14 @@ async function markAlreadySent({ messages, webhooks, digests }: KnownBeforeResto
   return count + calls
 }
 
-/** Counts the messages that were sent after the backup and that it knows nothing of. */
-async function countSentLater({ messages, backupMadeAt }: KnownBeforeRestore): Promise<number> {
-  const later = new Set(messages.filter(({ sentAt }) => sentAt > backupMadeAt).map(({ id }) => firstId(id)))
-  for (const { id } of await db().outboxMessage.findMany({ select: { id: true } })) later.delete(firstId(id))
-  return later.size
+/** The messages that were sent after the backup and that it knows nothing of, each once. */
+async function findSentLater({ messages, backupMadeAt }: KnownBeforeRestore): Promise<KnownBeforeRestore["messages"]> {
+  const later = new Map(messages.filter(({ sentAt }) => sentAt > backupMadeAt).map((each) => [firstId(each.id), each]))
+  const stored = await db().$queryRaw<
+    { id: string }[]
+  >`SELECT id FROM "OutboxMessage" WHERE id = ANY(${[...later.keys()]})`
+  for (const { id } of stored) later.delete(id)
+  return [...later.values()]
 }
 
 /** Erases the people whom the backup has brought back, each as far as the first time. Returns how many. */
@@ -75,12 +80,16 @@ export async function catchUpAfterRestore(
   const { backupMadeAt, knowsSent } = known
   const hold = { backupMadeAt, knowsSent, restoredAt: clock.now(), alreadySent: 0, sentLater: 0, erasedAgain: 0 }
   await db().restoreHold.upsert({ where, create: hold, update: hold })
+  const sentLater = await findSentLater(known)
   const done = {
     alreadySent: await markAlreadySent(known),
-    sentLater: await countSentLater(known),
+    sentLater: sentLater.length,
     erasedAgain: await eraseAgain(operator, known),
   }
   // Erasing calls off rides and tells their drivers, who have heard that before: those messages count as the backup's.
-  await db().restoreHold.update({ where, data: { ...done, restoredAt: clock.now() } })
+  const restoredAt = clock.now()
+  await db().restoreHold.update({ where, data: { ...done, restoredAt } })
+  const affected = new Set([...sentLater.flatMap(({ readerId }) => readerId ?? []), ...known.activeIds])
+  await tellOfLoss([...affected], backupMadeAt, addMilliseconds(restoredAt, 1))
   return done
 }

@@ -5,6 +5,7 @@ import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { mayEditOffice } from "@/lib/core/office/policy"
+import { listed } from "@/lib/kernel/listed"
 import { officeZone } from "@/lib/kernel/office-profile"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -62,6 +63,19 @@ export default async function AfterRestorePage() {
             ))}
           </div>
         </Callout>
+        {backlog.affected.length > 0 ? (
+          <Panel title={t("restore.affected.title")} padded>
+            <p className="mt-0 text-ink-2">{t("restore.affected.lead")}</p>
+            <dl className="m-0 flex flex-col gap-3">
+              {backlog.affected.map(({ eventId, title, names }) => (
+                <div key={eventId}>
+                  <dt className="font-semibold">{title || t("restore.loss.topic")}</dt>
+                  <dd className="m-0">{listed(names, locale)}</dd>
+                </div>
+              ))}
+            </dl>
+          </Panel>
+        ) : null}
         <Panel title={waiting}>
           <List
             label={waiting}

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "OutboxMessage" ADD COLUMN     "byJob" BOOLEAN NOT NULL DEFAULT false;
