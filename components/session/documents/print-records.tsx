@@ -22,7 +22,9 @@ export async function PrintRecords({ pageData }: { pageData: PrintPageData }) {
   const when = (print: PrintedRecord) => (
     <>
       <span className="tabular-nums text-ink-2">{momentLabel(print.createdAt, pageData.event.zone, locale)}</span>
-      {isSmallMeeting(pageData.event) ? null : <span className="text-ink-2">{printSource(t, print)}</span>}
+      {isSmallMeeting(pageData.event) || (print.versionNumber ?? print.releaseNumber) === null ? null : (
+        <span className="text-ink-2">{printSource(t, print)}</span>
+      )}
       <span className="text-ink-2">{print.userName}</span>
     </>
   )

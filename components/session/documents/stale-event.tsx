@@ -3,13 +3,14 @@ import { buttonClass } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
 import type { StaleWhole } from "@/lib/session/documents/rules/printed/outdated"
 import type { StalePrints } from "@/lib/session/documents/schema/printed"
+import type { OutdatedReport } from "@/lib/session/documents/schema/printed-reports"
+import { labelOutdatedReport } from "./outdated-report-label"
 
-/** `others`: the titles of the outdated papers of other modules. */
-type Props = { eventId: string; stale: readonly StalePrints[]; whole: StaleWhole; others: readonly string[] }
+type Props = { eventId: string; stale: readonly StalePrints[]; whole: StaleWhole; reports: readonly OutdatedReport[] }
 
 /** The outdated papers of the event and of its meetings, and one link that prints everything again. */
-export async function StaleEvent({ eventId, stale, whole, others }: Props) {
-  if (stale.length + whole.programme.length + whole.slips.size + others.length === 0) return null
+export async function StaleEvent({ eventId, stale, whole, reports }: Props) {
+  if (stale.length + whole.programme.length + whole.slips.size + reports.length === 0) return null
   const t = await getTranslations("documents")
   return (
     <Callout tone="amber" title={t("reprint.event")}>
@@ -18,8 +19,8 @@ export async function StaleEvent({ eventId, stale, whole, others }: Props) {
           <li key={kind}>{t(`kind.${kind}`)}</li>
         ))}
         {whole.slips.size > 0 ? <li>{t("reprint.slips", { count: whole.slips.size })}</li> : null}
-        {others.map((title) => (
-          <li key={title}>{title}</li>
+        {reports.map((report) => (
+          <li key={`${report.kind} ${report.meeting?.id}`}>{labelOutdatedReport(t, report)}</li>
         ))}
         {stale.map(({ meetingId, title, cards, sheets }) => (
           <li key={meetingId}>{t("reprint.meeting", { title, cards, sheets })}</li>

@@ -91,8 +91,10 @@ export const runSheetChecks = detailChecks<Part>("runSheet", ["plan", "event", "
   ),
   script_print_outdated: ofSheet("blocksGate", (read) =>
     RUN_PAPERS.flatMap((paper) => {
-      const also = read.sheet.printed[paper] && paperMark(paper, read.sheet, read)
-      return also === read.sheet.printed[paper] ? [] : { also, values: { paper } }
+      const recorded = read.sheet.recorded?.[paper]
+      const mark = recorded ?? read.sheet.printed[paper]
+      const also = mark && paperMark(paper, read.sheet, read, { withSilentSteps: recorded === undefined })
+      return also === mark ? [] : { also, values: { paper } }
     }),
   ),
   script_field_open: ofSheet("blocksGate", ({ steps }) => hitForAll([...new Set(steps.flatMap(({ open }) => open))])),

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { READING_ORDERS } from "@/lib/seating/rules/release/read-aloud"
+import { REPORT_KINDS } from "./schema/printed-reports"
 
 export const DOCUMENT_KINDS = [
   "schedule",
@@ -22,7 +23,7 @@ export const DOCUMENT_KINDS = [
 ] as const
 export type DocumentKind = (typeof DOCUMENT_KINDS)[number]
 /** What the print log holds. An event file with any other kind is refused. */
-export const RECORDED_KINDS = [...DOCUMENT_KINDS, "catering"] as const
+export const RECORDED_KINDS = [...DOCUMENT_KINDS, ...REPORT_KINDS] as const
 
 /** Documents that exist only for a hall of numbered tables. */
 export const DINNER_KINDS: readonly DocumentKind[] = ["floor-plan", "poster", "table-cards"]

@@ -5,12 +5,12 @@ import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import { db } from "@/lib/platform/db"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
-import { staleCateringLists } from "@/lib/session/documents/queries/catering"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printCateringList } from "@/lib/session/documents/store/catering"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { handbookInput } from "@/lib/workflows/handbook/schema"
 import { printHandbook } from "@/lib/workflows/handbook/store/print"
+import { loadOutdatedReports } from "@/lib/workflows/reprints/queries/outdated"
 import { createSession } from "@/lib/workflows/start/store/session"
 import { freshDatabase } from "@/tests/support/database"
 import { NEW_YORK } from "@/tests/support/office-profile"
@@ -104,9 +104,11 @@ test("an event in New York is seated in one step and printed in English on Lette
   expect(list).toContain("Total 12 1 0")
   expect(list).toContain(`${DIET} 1`)
   expect(JSON.stringify(await db().printRecord.findMany())).not.toContain("sesame")
-  expect(await staleCateringLists(actor, eventId)).toEqual([])
+  expect(await loadOutdatedReports(actor, eventId, when.now)).toEqual([])
   await db().participation.updateMany({ where: { rank: 1 }, data: { diet: "No nuts" } })
-  expect(await staleCateringLists(actor, eventId)).toMatchObject([{ title: "Dinner" }])
+  expect(await loadOutdatedReports(actor, eventId, when.now)).toMatchObject([
+    { kind: "catering", meeting: { title: "Dinner" } },
+  ])
   expect(list).not.toContain("Abbott")
   const unseated = await read(printCateringList(actor, catering("Interview"), when))
   expect(unseated).toContain("Ann Young")

@@ -31,6 +31,7 @@ const ACROSS = [
   "privacy",
   "event-file",
   "whole-archive",
+  "reprints",
   "restore",
   "search",
   "inbox",

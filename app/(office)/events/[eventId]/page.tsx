@@ -2,6 +2,7 @@ import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { AwaitedNames } from "@/app/(office)/events/[eventId]/people/awaited-names"
 import { FindingList } from "@/components/core/findings/finding-list"
+import { labelOutdatedReport } from "@/components/session/documents/outdated-report-label"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
@@ -18,10 +19,10 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { staleCateringLists } from "@/lib/session/documents/queries/catering"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { type Overview, overviewFor } from "@/lib/workflows/readiness/queries/overview"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
+import { loadOutdatedReports } from "@/lib/workflows/reprints/queries/outdated"
 import { guideFor } from "@/lib/workflows/start/queries/guide"
 import { WhomToAsk } from "../../whom-to-ask"
 import { DayStrip } from "./_overview/day-strip"
@@ -82,7 +83,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
       .slice(blocking)
       .filter(({ finding }) => finding.mendedAt === "print")
       .map(({ text }) => text),
-    ...(await staleCateringLists(actor, eventId)).map(({ title }) => documents("catering.outdated", { title })),
+    ...(await loadOutdatedReports(actor, eventId, now)).map((report) => labelOutdatedReport(documents, report)),
   ]
   const reminders = lines.slice(blocking).filter(({ finding }) => finding.mendedAt !== "print")
 

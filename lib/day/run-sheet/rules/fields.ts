@@ -227,8 +227,16 @@ export const callsOnStaff = ({ script }: Pick<RunStep, "script">): boolean => sc
 
 export const rostrumMark = ({ rostrum }: SheetContext): string => fingerprint(rostrum.map(({ name }) => name).join())
 
-/** Identifies what stands on a paper, apart from the figures of the day. */
-export function paperMark(paper: RunPaper, sheet: RunContent, context: SheetContext): string {
+/**
+ * The hash of the part of a paper that must be current at the sign-off: its steps, time, room and people, without the figures of
+ * the day. `withSilentSteps`: as in `RunSheet.printed`, which also counts the steps that a script leaves out.
+ */
+export function paperMark(
+  paper: RunPaper,
+  sheet: RunContent,
+  context: SheetContext,
+  { withSilentSteps = false } = {},
+): string {
   const steps = shownSteps(sheet, { ...context, counted: undefined, voting: undefined, polls: undefined }).filter(
     ({ minutes }) => minutes > 0,
   )
@@ -240,7 +248,10 @@ export function paperMark(paper: RunPaper, sheet: RunContent, context: SheetCont
     chairOfSheet(sheet, context)?.name,
   ]
   const printed = {
-    script: [head, steps.map(({ title, script }) => [title, script])],
+    script: [
+      head,
+      steps.filter(({ script }) => withSilentSteps || script !== "").map(({ title, script }) => [title, script]),
+    ],
     sheet: [
       head,
       steps.map((step) => [

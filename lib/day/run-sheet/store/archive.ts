@@ -24,7 +24,7 @@ export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
         kind: "preparation",
         title: paperTitle(title, wordsFor(locale, "live")(`papers.${paper}`), wordsFor(locale, "archive")),
         day: startsAt ? dayOf(startsAt, event.zone) : undefined,
-        file: () => printRunSheet(actor, { eventId, meetingId: id, paper, format: "pdf" }, input),
+        file: () => printRunSheet(actor, { eventId, meetingId: id, paper, format: "pdf", isForArchive: true }, input),
       }),
     ),
   )

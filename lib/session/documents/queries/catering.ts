@@ -1,16 +1,45 @@
 import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import type { Locale } from "@/lib/kernel/locale"
 import { accept } from "@/lib/kernel/outcome"
-import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { cateringList, withLateGuests } from "../rules/catering"
-import { printedFormat } from "../schema/printed"
+import { cateringList, dietBeyondDish, withLateGuests } from "../rules/catering"
+import { formatOfPrint, localeOfPrint, newestPrints } from "../rules/printed/reports"
+import type { FindOutdatedReports, OutdatedReport, ReportPrint } from "../schema/printed-reports"
+import type { ReportFormat } from "../schema/report"
 import { loadDiners, type People } from "./diners"
 import { type PlanToPrint, planToPrint } from "./plan"
+import { isReportOutdated, type NamingReport } from "./report-digest"
 
-/** One hash of the whole list, whatever language it is printed in. Null when the plan has no such meeting. */
+/** The caterer's list in one format. Null when the plan has no such meeting. */
+export function buildCateringReport(
+  { access, plan }: PlanToPrint,
+  meetingId: string,
+  people: People,
+  locale: Locale,
+  format: ReportFormat,
+): NamingReport | null {
+  const words = wordsFor(locale, "people")
+  const needs = new Map(
+    people.map((person) => {
+      const diet = dietBeyondDish(person.diet, person.meal)
+      return [person.id, { ...describeNeeds({ ...person, diet }, words), meal: person.meal }]
+    }),
+  )
+  const t = wordsFor(locale, "documents")
+  const paper = { plan, version: null, now: new Date(0), locale, t, small: isSmallMeeting(access.event) }
+  const list = cateringList(paper, meetingId, needs)
+  if (!list) return null
+  return { report: format === "xlsx" ? { ...list.report, blocks: list.detailed } : list.report, people: list.people }
+}
+
+/**
+ * A hash of the list's rows in any order, which earlier releases recorded in `choices.digest`. Null when the plan has no such
+ * meeting.
+ */
 export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, people: People): string | null {
   const words = wordsFor("en", "people")
   const needs = new Map(people.map((person) => [person.id, { ...describeNeeds(person, words), meal: person.meal }]))
@@ -38,17 +67,20 @@ export async function cateringPlan(
   return withLateGuests(plan, draft.ok ? draft.value.plan : plan)
 }
 
-export type StaleCatering = { meetingId: string; title: string; version: "latest" | "draft" }
+async function isListOutdated(print: ReportPrint, found: PlanToPrint, meetingId: string): Promise<boolean> {
+  const people = await loadDiners(found.access.event.id, meetingId)
+  const ofRows = print.contents?.choices.digest
+  if (ofRows !== undefined) return ofRows !== cateringDigest(found.plan, meetingId, people)
+  return isReportOutdated(
+    print,
+    buildCateringReport(found, meetingId, people, localeOfPrint(print), formatOfPrint(print)),
+  )
+}
 
-/** Meetings whose needs, seats or head counts have changed since their caterer's list was last printed. */
-export async function staleCateringLists(actor: Actor, eventId: string): Promise<StaleCatering[]> {
-  const prints = await db().printRecord.findMany({
-    where: { eventId, kind: "catering" },
-    orderBy: [{ createdAt: "desc" }, { id: "desc" }],
-    distinct: ["meetingId"],
-  })
-  if (prints.length === 0) return []
-  const stale: StaleCatering[] = []
+/** A list from a published version is compared with the newest version, and any other with the draft. */
+export const findOutdatedCateringLists: FindOutdatedReports = async (actor, { id: eventId }, all) => {
+  const prints = newestPrints(all)
+  const outdated: OutdatedReport[] = []
   const draft = prints.some(({ versionNumber }) => versionNumber === null)
     ? await planToPrint(actor, eventId, "draft")
     : null
@@ -59,14 +91,10 @@ export async function staleCateringLists(actor: Actor, eventId: string): Promise
     if (!found?.ok) continue
     const plan = await cateringPlan(actor, found.value, draft?.ok ? draft.value.plan : undefined)
     for (const { id, title, cancelled } of plan.meetings) {
-      const contents = printed.find(({ meetingId }) => meetingId === id)?.contents
-      if (
-        contents &&
-        !cancelled &&
-        printedFormat.open(contents).choices.digest !== cateringDigest(plan, id, await loadDiners(eventId, id))
-      )
-        stale.push({ meetingId: id, title, version })
+      const print = printed.find(({ meetingId }) => meetingId === id)
+      if (print && !cancelled && (await isListOutdated(print, { ...found.value, plan }, id)))
+        outdated.push({ kind: "catering", meeting: { id, title }, version })
     }
   }
-  return stale
+  return outdated
 }

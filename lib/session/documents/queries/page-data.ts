@@ -21,7 +21,6 @@ import { hasNameList } from "../rules/programme/session-lists"
 import type { DocumentInput, DocumentKind } from "../schema"
 import type { LoadOrderedCards } from "../schema/cards"
 import type { PrintedRecord, StalePrints } from "../schema/printed"
-import { type StaleCatering, staleCateringLists } from "./catering"
 import { forMeeting, planToPrint } from "./plan"
 import { type PrintMeeting, type PrintSheet, printSheet } from "./print-sheet"
 import { printedRecords } from "./prints"
@@ -40,7 +39,6 @@ export type PrintPageData = {
   /** Everything of the event that has to be printed again. */
   stale: readonly StalePrints[]
   staleWhole: StaleWhole
-  staleCatering: readonly StaleCatering[]
   hasUnpublishedChanges: boolean
   offersAgenda: boolean
   offersBadges: boolean
@@ -107,7 +105,6 @@ export async function printPageData(
     staleWhole: await staleWhole(eventId),
     offersCateringList: !followsCongressRules && maySeePersonalData(actor, access.membership),
     offersMarks: maySeePersonalData(actor, access.membership),
-    staleCatering: await staleCateringLists(actor, eventId),
     hasUnpublishedChanges: (since?.changes ?? 0) > 0,
     offersAgenda: found.value.plan.meetings.some(({ cancelled, agenda }) => !cancelled && agenda.length > 0),
     offersBadges: mayIssueLinks(actor, access.membership),

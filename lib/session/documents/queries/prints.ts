@@ -1,13 +1,14 @@
+import type { Prisma } from "@/lib/generated/prisma/client"
 import { db, type Tx } from "@/lib/platform/db"
 import { type PrintedRecord, printedFormat } from "../schema/printed"
+import { isReportKind, REPORT_KINDS, type ReportPrint } from "../schema/printed-reports"
 
 /** Only the latest prints of an event are read. Outdated ones are among them. */
 const KEPT = 2000
 
-/** The prints of an event or of one meeting, newest first, with their contents. Callers check permissions. */
-export async function printedRecords(eventId: string, meetingId?: string, tx: Tx = db()): Promise<PrintedRecord[]> {
+async function loadPrints(where: Prisma.PrintRecordWhereInput, tx: Tx): Promise<PrintedRecord[]> {
   const rows = await tx.printRecord.findMany({
-    where: { eventId, ...(meetingId === undefined ? {} : { meetingId }) },
+    where,
     orderBy: [{ createdAt: "desc" }, { id: "desc" }],
     take: KEPT,
     omit: { eventId: true, userId: true },
@@ -17,6 +18,16 @@ export async function printedRecords(eventId: string, meetingId?: string, tx: Tx
     contents: contents === null ? null : printedFormat.open(contents),
   }))
 }
+
+/** The prints of an event or of one meeting, newest first, with their contents. Callers check permissions. */
+export const printedRecords = (eventId: string, meetingId?: string, tx: Tx = db()): Promise<PrintedRecord[]> =>
+  loadPrints({ eventId, meetingId }, tx)
+
+/** The prints of an event's reports, newest first. Callers check permissions. */
+export const loadReportPrints = async (eventId: string): Promise<ReportPrint[]> =>
+  (await loadPrints({ eventId, kind: { in: [...REPORT_KINDS] } }, db())).filter((print): print is ReportPrint =>
+    isReportKind(print.kind),
+  )
 
 /** Whose name cards have been printed, by the id of the meeting. Callers check permissions. */
 export async function printedCards(

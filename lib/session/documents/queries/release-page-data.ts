@@ -12,6 +12,7 @@ import { isOpen } from "@/lib/seating/rules/release/flow"
 import { type ReadingOrder, type ReadRow, readAloud } from "@/lib/seating/rules/release/read-aloud"
 import type { ReleaseHead, SeatDifference, SeatedList } from "@/lib/seating/schema/release"
 import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
+import { WORK_REPORT_KINDS } from "../schema/printed-reports"
 import type { SeatState } from "../schema/states"
 
 export type SeatComparison = { from: SeatState | null; to: SeatState; people: SeatDifference[]; listed: number }
@@ -86,7 +87,7 @@ export async function releasePageData(
   const after = (await listOf(chosen.to)) ?? now.snapshot
   const read = (standing && frozen) ?? now.snapshot
   const print = await db().printRecord.findFirst({
-    where: { eventId, meetingId },
+    where: { eventId, meetingId, kind: { notIn: [...WORK_REPORT_KINDS] } },
     orderBy: { createdAt: "desc" },
     select: { createdAt: true, userName: true },
   })

@@ -15,6 +15,7 @@ import {
 } from "../rules/printed/outdated"
 import { documentInput } from "../schema"
 import type { StalePrints } from "../schema/printed"
+import { REPORT_KINDS } from "../schema/printed-reports"
 import { type LoadPaper, loadPapersOf, paperLoader, withPresentPeople } from "./present-values"
 import { printedRecords } from "./prints"
 
@@ -29,10 +30,11 @@ export async function loadMeetingsToReprint(event: EventHead, tx: Tx = db()): Pr
 export const stalePrints = async (event: EventHead, tx: Tx = db()): Promise<StalePrints[]> =>
   (await loadMeetingsToReprint(event, tx)).map(countedStale)
 
-/** Meetings with outdated prints. Runs one small query when nothing was printed. Callers check permissions. */
+/** Meetings with outdated prints. Runs one small query when only reports were printed, or nothing. Callers check permissions. */
 export async function staleMeetings(event: EventHead, tx: Tx = db()): Promise<StaleMeeting[]> {
   const eventId = event.id
-  const groups = await tx.printRecord.groupBy({ by: ["meetingId"], where: { eventId, meetingId: { not: null } } })
+  const where = { eventId, meetingId: { not: null }, kind: { notIn: [...REPORT_KINDS] } }
+  const groups = await tx.printRecord.groupBy({ by: ["meetingId"], where })
   const meetingIds = groups.flatMap(({ meetingId }) => meetingId ?? [])
   if (meetingIds.length === 0) return []
   const records = await printedRecords(eventId, undefined, tx)

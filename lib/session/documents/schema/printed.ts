@@ -8,8 +8,8 @@ const choices = z.record(z.string().max(20), z.string().max(20)).default({})
 
 /**
  * PrintRecord.contents. cards: each card, and earlier ones to remove (`removed`). seats: the people on a chart, an
- * index or a list, with their seat as text ("" = listed without a seat). The caterer's list stores no people, only a hash
- * in `choices.digest`.
+ * index or a list, with their seat as text ("" = listed without a seat). A caterer's list of this format stores no people,
+ * only a hash in `choices.digest`.
  */
 const contentsV1 = z.discriminatedUnion("kind", [
   z.object({
@@ -38,7 +38,7 @@ export type CardValues = z.output<typeof cardValues>
 
 /**
  * Adds hashes of the other printed values: `values` of each card, the fourth part of a line, and `digest` for a whole document.
- * Where they are missing, the print is compared without them. Slips have a line for each person.
+ * Where they are missing, the print is compared without them. Slips, shift sheets and notebooks have a line for each person.
  */
 const contentsV2 = z.discriminatedUnion("kind", [
   contentsV1.options[0].extend({

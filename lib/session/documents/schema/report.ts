@@ -97,3 +97,9 @@ export type PrintedReport = Omit<ReportPaper, "gaps"> & {
 
 export const reportFormat = z.enum(["pdf", "xlsx", "docx"]).default("pdf")
 export type ReportFormat = z.output<typeof reportFormat>
+
+/** A report with pages for each person. `ids`: the participations that have any. `build` makes the report for some of them. */
+export type PersonalReport = {
+  readonly ids: readonly string[]
+  readonly build: (ids: readonly string[]) => ReportPaper
+}

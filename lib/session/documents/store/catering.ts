@@ -1,18 +1,16 @@
 import type { z } from "zod"
 import { maySeePersonalData } from "@/lib/core/events/policy"
-import { isSmallMeeting } from "@/lib/core/events/schema"
-import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
-import { cateringDigest, cateringPlan } from "../queries/catering"
+import { buildCateringReport, cateringDigest, cateringPlan } from "../queries/catering"
 import { loadDiners } from "../queries/diners"
 import { planToPrint } from "../queries/plan"
-import { cateringList, dietBeyondDish } from "../rules/catering"
+import { loadReportDigest } from "../queries/report-digest"
 import { isFinal } from "../rules/paper"
+import { reportContents } from "../rules/printed/reports"
 import type { cateringInput } from "../schema/catering"
 import type { PrintedFile, PrintRefusal } from "./print"
-import type { PrintToRecord } from "./print-record"
 import { handOutReport, type PrintMoment } from "./report"
 
 /**
@@ -31,31 +29,15 @@ export async function printCateringList(
   const plan = await cateringPlan(actor, found.value)
   const { now, locale } = when
   const t = wordsFor(locale, "documents")
-  const paper = { plan, version, release, now, locale, t, small: isSmallMeeting(access.event) }
-  const peopleWords = wordsFor(locale, "people")
   const people = await loadDiners(eventId, meeting)
-  const needs = new Map(
-    people.map((person) => {
-      const diet = dietBeyondDish(person.diet, person.meal)
-      return [person.id, { ...describeNeeds({ ...person, diet }, peopleWords), meal: person.meal }]
-    }),
-  )
-  const list = cateringList(paper, meeting, needs)
+  const list = buildCateringReport({ ...found.value, plan }, meeting, people, locale, format)
   if (!list) return refuse({ code: "nothing_to_print" })
-  const blocks = format === "xlsx" ? list.detailed : list.report.blocks
-  const report = { ...list.report, blocks, mark: isFinal(paper) ? "" : t("draft") }
-  const digest = cateringDigest(plan, meeting, people) ?? ""
-  const hasLateGuests = digest !== cateringDigest(found.value.plan, meeting, people)
+  const report = { ...list.report, mark: isFinal({ plan, version, release, now, locale, t }) ? "" : t("draft") }
+  const hasLateGuests = cateringDigest(plan, meeting, people) !== cateringDigest(found.value.plan, meeting, people)
   // No version holds dishes or needs, so the list never claims to be just that version.
   const source = version ? t(hasLateGuests ? "catering.versionChanged" : "catering.version", { number: version }) : ""
-  const print: PrintToRecord = {
-    eventId,
-    kind: "catering",
-    meetingId: meeting,
-    versionNumber: version,
-    releaseNumber: release?.number ?? null,
-    contents: { format: 2, kind: "seats", section: "", seats: [], choices: { digest } },
-  }
+  const contents = reportContents(await loadReportDigest(list, format), locale, format)
+  const print = { kind: "catering", meetingId: meeting, releaseNumber: release?.number ?? null, contents } as const
   return handOutReport(
     actor,
     access.event,

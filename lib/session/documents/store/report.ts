@@ -35,8 +35,9 @@ type Given = {
   readonly source?: string
   /** The name under which `madePapers` finds the paper, once it is printed without a draft mark. */
   readonly madeAs?: string
-  /** Lists the paper among the prints of the event. */
-  readonly print?: PrintToRecord
+  /** Lists the paper among the prints of the event, so that it can be found when it is outdated. */
+  readonly print?: Pick<PrintToRecord, "kind" | "contents"> &
+    Partial<Pick<PrintToRecord, "meetingId" | "releaseNumber">>
   /** Called when the file is there, before its audit row renews the findings. */
   readonly onceMade?: () => Promise<unknown>
 }
@@ -113,7 +114,9 @@ export async function handOutReport(
     version: version ?? null,
     facts: { format, ...made },
   }
-  if (print && actor.kind === "user") await recordPrint(actor, print, await handOutRecord(handedOut), now)
+  const row = { eventId: event.id, meetingId: null, versionNumber: version ?? null, releaseNumber: null }
+  if (print && actor.kind === "user")
+    await recordPrint(actor, { ...row, ...print }, await handOutRecord(handedOut), now)
   else await recordHandOut(actor, handedOut)
   return accept({ bytes, fileName: `${title}.${format}`, contentType: CONTENT_TYPES[format], ...(mark && { mark }) })
 }

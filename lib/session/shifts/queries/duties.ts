@@ -4,13 +4,20 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { DutiesAt } from "@/lib/session/tasks/queries/notebooks"
 import type { TimedDuty } from "@/lib/session/tasks/rules/papers"
 import { isLive } from "../rules/conflicts"
+import type { Rota } from "../schema"
 import { holderIdsOf, loadShifts } from "./rota"
 
-/** The shifts of a rota that has been sent, and the published meetings with their staff, unless they are over. Callers check permissions. */
-export async function loadTimedDuties(eventId: string, { now, locale }: PrintMoment): Promise<TimedDuty[]> {
+/** The shifts of a rota that has been sent, and the published meetings with their staff. Callers check permissions. */
+export async function loadTimedDuties(eventId: string): Promise<DutiesAt> {
   const [rota, published] = await Promise.all([loadShifts(eventId), latestPublished(db(), eventId)])
+  return (when) => listDuties(rota, published?.snapshot, when)
+}
+
+function listDuties(rota: Rota, plan: PlanSnapshot | undefined, { now, locale }: PrintMoment): TimedDuty[] {
   const t = wordsFor(locale, "shifts")
   const shifts = rota.shifts
     .filter((shift) => rota.isSent && isLive(shift, toMinutes(now)))
@@ -20,7 +27,7 @@ export async function loadTimedDuties(eventId: string, { now, locale }: PrintMom
       to: fromMinutes(shift.to),
       lines: [t("own.title", { post: shift.post }), shift.place, shift.instructions],
     }))
-  const { meetings = [], rooms = [] } = published?.snapshot ?? {}
+  const { meetings = [], rooms = [] } = plan ?? {}
   const served = meetings.flatMap(({ title, startsAt, endsAt, roomId, cancelled, serve, away = [] }) => {
     if (cancelled || !startsAt || !endsAt || new Date(endsAt) <= now) return []
     const room = rooms.find(({ id }) => id === roomId)

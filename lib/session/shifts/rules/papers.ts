@@ -58,9 +58,6 @@ export function rotaTables(shifts: readonly RotaShift[], words: Words): ReportTa
   })
 }
 
-/** The name under which `madePapers` finds the printed rota. */
-export const rotaPrintName = (eventId: string): string => `rota ${eventId}`
-
 const ROWS_ON_PAGE = 13
 /** The height of a day's heading and column heads, in rows. */
 const ROWS_OF_HEAD = 3

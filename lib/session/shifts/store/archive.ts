@@ -13,6 +13,7 @@ export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
     key: "shifts",
     kind: "logistics",
     day: start ? dayOf(start, event.zone) : "",
-    file: () => printShifts(actor, { eventId: event.id, paper: "rota", of: "", format: "pdf" }, input),
+    file: () =>
+      printShifts(actor, { eventId: event.id, paper: "rota", of: "", format: "pdf", isForArchive: true }, input),
   })
 }

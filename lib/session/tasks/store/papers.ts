@@ -1,23 +1,20 @@
 import type { z } from "zod"
 import { mayCreateEvent } from "@/lib/core/events/policy"
-import { leadContextOf } from "@/lib/core/events/queries/deadlines"
-import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
+import type { EventHead } from "@/lib/core/events/schema"
 import { keptForExport } from "@/lib/core/imports/rules/kept"
 import type { UserActor } from "@/lib/kernel/actor"
-import { listed } from "@/lib/kernel/listed"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { selectPages } from "@/lib/session/documents/rules/printed/reports"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
-import { type CardList, loadCardLists } from "../queries/card-list"
-import { listCardLines } from "../queries/card-news"
-import { loadPublishedToDo } from "../queries/own-sheet"
-import { staffChoices } from "../queries/staff"
+import { type DutiesAt, loadNotebooks } from "../queries/notebooks"
+import { loadProvisionalNote } from "../queries/provisional-note"
 import { tasksFor } from "../queries/tasks"
 import { taskTemplates } from "../queries/templates"
-import { assignmentBlocks, breakdownBlocks, notebookBlocks, type TimedDuty } from "../rules/papers"
+import { assignmentBlocks, breakdownBlocks } from "../rules/papers"
 import { peopleOfTask } from "../rules/task"
 import { TEMPLATE_COLUMNS, templateWords } from "../rules/template-table"
 import type { TaskDto, taskPaperInput } from "../schema"
@@ -32,19 +29,39 @@ async function markPrinted(tasks: readonly TaskDto[]): Promise<void> {
   })
 }
 
+/** `replaces`: the people whose notebooks are outdated. */
+export type TaskPaperRequest = z.output<typeof taskPaperInput> & { readonly replaces?: readonly string[] }
+
+async function printNotebooks(
+  actor: UserActor,
+  { event, tasks }: { readonly event: EventHead; readonly tasks: readonly TaskDto[] },
+  wanted: Pick<TaskPaperRequest, "of" | "replaces">,
+  when: PrintMoment,
+  dutiesAt: DutiesAt = () => [],
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const { at, people, cardTasks } = await loadNotebooks(event, tasks, dutiesAt)
+  const pages = selectPages(at(when), when.locale, wanted)
+  if (!pages) return refuse({ code: "nothing_to_print" })
+  const { ids, report, contents } = pages
+  const printed = await handOutReport(actor, event, { report, people, print: { kind: "notebooks", contents } }, when)
+  if (printed.ok) await markPrinted(cardTasks.filter(({ ownerId }) => ownerId !== null && ids.includes(ownerId)))
+  return printed
+}
+
 /**
  * The papers of tasks, and a template as a workbook to edit. `loadDuties`: what notebooks hold beside tasks.
  * Refusals: no_such_event, nothing_to_print.
  */
 export async function printTasks(
   actor: UserActor,
-  { eventId, paper, of, format }: z.output<typeof taskPaperInput>,
+  { eventId, paper, of, format, replaces }: TaskPaperRequest,
   when: PrintMoment,
-  loadDuties?: (eventId: string, when: PrintMoment) => Promise<TimedDuty[]>,
+  loadDuties?: (eventId: string) => Promise<DutiesAt>,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await tasksFor(actor, eventId)
   if (!found) return refuse({ code: "no_such_event" })
   const { event, tasks } = found
+  if (paper === "notebook") return printNotebooks(actor, found, { of, replaces }, when, await loadDuties?.(eventId))
   if (paper === "template") {
     const template = (await taskTemplates(eventId)).get(of)
     if (!template) return refuse({ code: "nothing_to_print" })
@@ -74,35 +91,11 @@ export async function printTasks(
     zone: event.zone,
     isWorkbook: format === "xlsx",
   }
-  const cards = paper === "notebook" ? await loadCardLists(eventId, tasks) : new Map<string, CardList>()
-  const duties = (paper === "notebook" && (await loadDuties?.(eventId, when))) || []
-  const people = [...new Set([...tasks.flatMap(peopleOfTask), ...duties.flatMap(({ ids }) => ids)])]
-  const layout =
-    paper === "notebook"
-      ? ({
-          size: "a5",
-          blocks: notebookBlocks(
-            (await staffChoices(eventId, people)).leaders.filter(({ id }) => of === "" || id === of),
-            {
-              tasks: await loadPublishedToDo(eventId),
-              duties,
-              cardLines: new Map(Array.from(cards, ([id, list]) => [id, listCardLines(list, when.locale)])),
-            },
-            words,
-          ),
-        } as const)
-      : { landscape: true, blocks: (paper === "breakdown" ? breakdownBlocks : assignmentBlocks)(tasks, words) }
-  if (layout.blocks.length === 0) return refuse({ code: "nothing_to_print" })
-  const years = provisionalYearsOf(tasks, await leadContextOf(event))
-  const text = wordsFor(when.locale, "holidays")("provisional", { years: listed(years, when.locale) })
-  const blocks = years.length > 0 ? [{ kind: "text", text } as const, ...layout.blocks] : layout.blocks
-  const report = { ...layout, blocks, title: words.t(`paper.${paper}`), subtitle: event.title }
-  const printed = await handOutReport(
-    actor,
-    event,
-    { report, format: paper === "breakdown" ? format : "pdf", people },
-    when,
-  )
-  if (printed.ok) await markPrinted(tasks.filter(({ id, ownerId }) => cards.has(id) && [ownerId, ""].includes(of)))
-  return printed
+  const tables = (paper === "breakdown" ? breakdownBlocks : assignmentBlocks)(tasks, words)
+  if (tables.length === 0) return refuse({ code: "nothing_to_print" })
+  const note = await loadProvisionalNote(event, tasks)
+  const blocks = [...note(when.locale), ...tables]
+  const report = { landscape: true, blocks, title: words.t(`paper.${paper}`), subtitle: event.title }
+  const people = [...new Set(tasks.flatMap(peopleOfTask))]
+  return handOutReport(actor, event, { report, format: paper === "breakdown" ? format : "pdf", people }, when)
 }

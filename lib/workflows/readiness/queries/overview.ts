@@ -17,6 +17,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
+import { WORK_REPORT_KINDS } from "@/lib/session/documents/schema/printed-reports"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
@@ -60,7 +61,7 @@ export async function overviewFor(
     }),
     namedOnList(db(), eventId).then((where) => db().participation.groupBy({ by: ["category"], where, _count: true })),
     db().room.count(),
-    db().printRecord.findFirst({ where: { eventId }, select: { id: true } }),
+    db().printRecord.findFirst({ where: { eventId, kind: { notIn: [...WORK_REPORT_KINDS] } }, select: { id: true } }),
     eventStage(event, now),
   ])
   const mayRead = mayReadFindings(actor)

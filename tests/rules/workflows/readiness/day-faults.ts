@@ -103,7 +103,8 @@ export const DAY_FAULTS: Record<string, Fault> = {
     nth(stages, n).rostrum.push({ id: "d0", name: "赵春生", confirmedAt: null }),
   script_print_outdated(day, n) {
     const sheet = nth(day.sheets, n)
-    sheet.printed.script = paperMark("script", sheet, { ...day, meeting: nth(day.plan.meetings, n % 6), rostrum: [] })
+    const script = paperMark("script", sheet, { ...day, meeting: nth(day.plan.meetings, n % 6), rostrum: [] })
+    Object.assign(sheet, { recorded: { script } })
     nth(day.plan.participants, 72).post = "代县长"
   },
   script_field_open: inStep({ script: "请{@无此人}讲话" }, { script: "{constructor}" }),

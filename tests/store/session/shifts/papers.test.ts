@@ -1,11 +1,12 @@
 import { beforeAll, expect, test } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { db } from "@/lib/platform/db"
-import { isPrintedRotaOutdated } from "@/lib/session/shifts/queries/outdated-rota"
 import { shiftPaperInput } from "@/lib/session/shifts/schema"
 import { archivePart } from "@/lib/session/shifts/store/archive"
-import { printShifts, printTasksWithDuties, reprintStaleWithRota } from "@/lib/session/shifts/store/papers"
+import { printShifts, printTasksWithDuties } from "@/lib/session/shifts/store/papers"
 import { taskPaperInput } from "@/lib/session/tasks/schema"
+import { loadOutdatedReports } from "@/lib/workflows/reprints/queries/outdated"
+import { reprintOutdated } from "@/lib/workflows/reprints/store/reprint"
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
 import { addPerson, at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -106,6 +107,8 @@ test("outsiders and door staff get nothing, and nothing is printed or archived w
 test("a printed rota is outdated by another person, place or time, until everything outdated is printed again", async () => {
   const { eventId, organiser, outsider } = session
   const where = { eventId, post: "引导" }
+  const isPrintedRotaOutdated = async (actor: typeof organiser): Promise<boolean> =>
+    (await loadOutdatedReports(actor, eventId, NOW)).some(({ kind }) => kind === "rota")
   const changes = [
     () => db().dutyShift.updateMany({ where, data: { place: "西门" } }),
     () => db().dutyShift.updateMany({ where, data: { endsAt: at("2027-01-14", "09:30") } }),
@@ -113,13 +116,13 @@ test("a printed rota is outdated by another person, place or time, until everyth
   ]
   accepted(await print({ paper: "rota" }))
   for (const change of changes) {
-    expect(await isPrintedRotaOutdated(organiser, eventId)).toBe(false)
+    expect(await isPrintedRotaOutdated(organiser)).toBe(false)
     await change()
-    expect(await isPrintedRotaOutdated(organiser, eventId)).toBe(true)
-    expect(await isPrintedRotaOutdated(outsider, eventId)).toBe(false)
-    expect(accepted(await reprintStaleWithRota(organiser, eventId, when)).bytes.includes("排班表.pdf")).toBe(true)
+    expect(await isPrintedRotaOutdated(organiser)).toBe(true)
+    expect(await isPrintedRotaOutdated(outsider)).toBe(false)
+    expect(accepted(await reprintOutdated(organiser, eventId, when)).bytes.includes("排班表.pdf")).toBe(true)
   }
-  expect(codeOf(await reprintStaleWithRota(organiser, eventId, when))).toBe("nothing_changed")
+  expect(codeOf(await reprintOutdated(organiser, eventId, when))).toBe("nothing_changed")
 })
 
 test("each day of a rota that is too long for one page begins a page", async () => {

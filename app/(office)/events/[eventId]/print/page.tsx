@@ -13,11 +13,11 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel, timeLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { type PrintPageData, printPageData } from "@/lib/session/documents/queries/page-data"
 import { documentInput } from "@/lib/session/documents/schema"
-import { isPrintedRotaOutdated } from "@/lib/session/shifts/queries/outdated-rota"
 import { loadOrderedCards } from "@/lib/session/tasks/queries/ordered-cards"
-import { CateringRow } from "./catering-row"
+import { loadOutdatedReports } from "@/lib/workflows/reprints/queries/outdated"
 import { MeetingPapers } from "./meeting-papers"
 import { OtherPrints } from "./other-prints"
 import { SchedulePictures } from "./schedule-pictures"
@@ -40,9 +40,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
   const pageData = await printPageData(actor, eventId, wanted, meeting, (await getLocale()) as Locale, loadOrderedCards)
   if (!pageData) notFound()
   const t = await getTranslations("documents")
-  const otherStale = (await isPrintedRotaOutdated(actor, eventId))
-    ? [(await getTranslations("shiftPapers"))("paper.rota")]
-    : []
+  const reports = await loadOutdatedReports(actor, eventId, clock.now())
   const { sheet } = pageData
   const { zone } = pageData.event
   const small = isSmallMeeting(pageData.event)
@@ -98,16 +96,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
           </Callout>
         ) : null}
         {sheet?.isMealInRows ? <Callout tone="amber">{t("desk.mealInRows")}</Callout> : null}
-        {pageData.staleCatering.map(({ meetingId, title, version: source }) => (
-          <Callout key={meetingId} tone="amber" title={t("catering.outdated", { title })}>
-            {pageData.offersCateringList ? (
-              <ul className="m-0 list-none p-0">
-                <CateringRow eventId={eventId} meeting={meetingId} version={source} />
-              </ul>
-            ) : null}
-          </Callout>
-        ))}
-        <StaleEvent eventId={eventId} stale={pageData.stale} whole={pageData.staleWhole} others={otherStale} />
+        <StaleEvent eventId={eventId} stale={pageData.stale} whole={pageData.staleWhole} reports={reports} />
         {isProgrammeFirst ? wholeEvent : null}
         {sheet ? (
           <>

@@ -25,7 +25,7 @@ export function choicesOf(input: DocumentInput): Record<string, string> {
   return Object.fromEntries(KEPT.flatMap((name) => (input[name] === usual[name] ? [] : [[name, input[name]]])))
 }
 
-/** The request that prints a recorded document again, whole. Null for one without contents, and for the caterer's list. */
+/** The request that prints a recorded document again, whole. Null for one without contents, and for a report. */
 export function inputOfPrint({ kind, meetingId, contents }: PrintedRecord): DocumentInput | null {
   const section = contents?.kind === "seats" ? contents.section : ""
   const asked = { ...contents?.choices, kind, section, meeting: meetingId ?? undefined }

@@ -2,15 +2,16 @@ import { sortsByStrokes } from "@/lib/core/names/rules/sorts-by-strokes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { documentInput } from "../../schema"
 import type { PrintedRecord } from "../../schema/printed"
+import { isReportKind } from "../../schema/printed-reports"
 import { variantWords } from "../file-name"
 import type { Paper } from "../paper"
 
 /** All prints of one document, newest first. */
 export type PrintHistory = { key: string; latest: PrintedRecord; earlier: readonly PrintedRecord[] }
 
-const choicesOf = ({ contents }: PrintedRecord): Record<string, string> => ({
+const choicesOf = ({ kind, contents }: PrintedRecord): Record<string, string> => ({
   ...(contents?.kind === "seats" && contents.section !== "" ? { section: contents.section } : {}),
-  ...Object.fromEntries(Object.entries(contents?.choices ?? {}).filter(([name]) => name !== "digest")),
+  ...(isReportKind(kind) ? {} : contents?.choices),
 })
 
 /** Groups prints of the same document: kind, meeting and choices. `records`: newest first. */

@@ -3,6 +3,7 @@ import { releaseFormat } from "@/lib/seating/schema/release-format"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { DocumentInput } from "../../schema"
 import type { PrintedContents, PrintedRecord, StalePrints } from "../../schema/printed"
+import { isReportKind } from "../../schema/printed-reports"
 import { type DocumentWords, meetingOf, type Paper } from "../paper"
 import { planOfRelease } from "../release-plan"
 import { wholeContents } from "./contents"
@@ -43,14 +44,15 @@ export type PrintedMeeting = Pick<StaleMeeting, "meetingId" | "version" | "recor
 }
 
 /**
- * The meetings that have prints, by their ids. `records`, newest first, are compared with the newest published version or with the
+ * The meetings that have prints other than reports, by their ids. `prints`, newest first, are compared with the newest published version or with the
  * newest approved release of their meeting, whichever is later.
  */
 export function printedMeetings(
-  records: readonly PrintedRecord[],
+  prints: readonly PrintedRecord[],
   published: Published | null,
   approved: readonly Approved[],
 ): PrintedMeeting[] {
+  const records = prints.filter(({ kind }) => !isReportKind(kind))
   const meetingIds = [...new Set(records.flatMap(({ meetingId }) => meetingId ?? []))].sort()
   const ofMeeting = new Map(approved.map((release) => [release.meetingId, release]))
   return meetingIds.flatMap((meetingId): PrintedMeeting[] => {

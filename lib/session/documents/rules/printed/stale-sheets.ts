@@ -1,4 +1,5 @@
 import type { PrintedContents, PrintedRecord, StaleSheet } from "../../schema/printed"
+import { isReportKind } from "../../schema/printed-reports"
 import { inputOfPrint } from "./choices"
 import { mayHaveOldMark, type PresentPapers } from "./stale-cards"
 import { documentDigest, PROGRAMME_KINDS } from "./values"
@@ -27,7 +28,7 @@ export function staleSheets(
     .sort((a, b) => b.createdAt.getTime() - a.createdAt.getTime())
   for (const print of ordered) {
     const { contents } = print
-    if (contents?.kind !== "seats" || "digest" in contents.choices) continue
+    if (contents?.kind !== "seats" || isReportKind(print.kind)) continue
     const key = `${print.kind} ${contents.section} ${JSON.stringify(Object.entries(contents.choices).sort())}`
     const known = newest.get(key)
     if (known) known.earlier++

@@ -1,9 +1,9 @@
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
-import { reprintStaleWithRota } from "@/lib/session/shifts/store/papers"
+import { reprintOutdated } from "@/lib/workflows/reprints/store/reprint"
 import { answerWith } from "../answer"
 
-const reprint = runAside("lib/session/shifts/store/papers", { reprintStaleWithRota })
+const reprint = runAside("lib/workflows/reprints/store/reprint", { reprintOutdated })
 
 /** Everything that changed since it was printed, as one zip. */
 export const GET = route(

@@ -1,0 +1,36 @@
+import { officeLocale } from "@/lib/kernel/office-profile"
+import { isReportOutdated } from "@/lib/session/documents/queries/report-digest"
+import { findOutdatedPages, localeOfPrint } from "@/lib/session/documents/rules/printed/reports"
+import type { FindOutdatedReports } from "@/lib/session/documents/schema/printed-reports"
+import { mayReadTasks } from "@/lib/session/tasks/policy"
+import { loadNotebooks } from "@/lib/session/tasks/queries/notebooks"
+import { taskPageData } from "@/lib/session/tasks/queries/tasks"
+import { loadTimedDuties } from "./duties"
+import { loadRotaReport, loadShiftSheets } from "./papers"
+
+export const findOutdatedRota: FindOutdatedReports = async (actor, event, [print]) => {
+  if (!print || !mayReadTasks(actor)) return []
+  const today = await loadRotaReport(event, localeOfPrint(print), "pdf")
+  return (await isReportOutdated(print, today)) ? [{ kind: "rota" }] : []
+}
+
+export const findOutdatedShiftSheets: FindOutdatedReports = async (actor, event, prints) => {
+  if (!mayReadTasks(actor)) return []
+  const { inLanguage } = await loadShiftSheets(event)
+  const { ids } = inLanguage(officeLocale())
+  return findOutdatedPages("shift-sheets", prints, (print) => inLanguage(localeOfPrint(print)), ids)
+}
+
+/** A notebook leaves out duties that are over. It is compared as of its time of printing, so that time alone outdates none. */
+export const findOutdatedNotebooks: FindOutdatedReports = async (actor, event, prints, now) => {
+  if (!mayReadTasks(actor)) return []
+  const [{ tasks }, dutiesAt] = await Promise.all([taskPageData(event.id), loadTimedDuties(event.id)])
+  const { at } = await loadNotebooks(event, tasks, dutiesAt)
+  const { ids } = at({ now, locale: officeLocale() })
+  return findOutdatedPages(
+    "notebooks",
+    prints,
+    (print) => at({ now: print.createdAt, locale: localeOfPrint(print) }),
+    ids,
+  )
+}
