@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { maySeePersonalData } from "@/lib/core/events/policy"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
@@ -27,12 +28,13 @@ export async function printCateringList(
   const { access, version, release } = found.value
   if (!maySeePersonalData(actor, access.membership)) return refuse({ code: "needs_hidden" })
   const plan = await cateringPlan(actor, found.value)
-  const { now, locale } = when
+  const { locale } = when
+  const small = isSmallMeeting(access.event)
   const t = wordsFor(locale, "documents")
   const people = await loadDiners(eventId, meeting)
   const list = buildCateringReport({ ...found.value, plan }, meeting, people, locale, format)
   if (!list) return refuse({ code: "nothing_to_print" })
-  const report = { ...list.report, mark: isFinal({ plan, version, release, now, locale, t }) ? "" : t("draft") }
+  const report = { ...list.report, mark: isFinal({ version, release, small }) ? "" : t("draft") }
   const hasLateGuests = cateringDigest(plan, meeting, people) !== cateringDigest(found.value.plan, meeting, people)
   // No version holds dishes or needs, so the list never claims to be just that version.
   const source = version ? t(hasLateGuests ? "catering.versionChanged" : "catering.version", { number: version }) : ""

@@ -193,6 +193,13 @@ test("nobody learns of a paper that they may not read, or clears one that they m
   expect(await outdated()).toEqual(["catering"])
 })
 
+test("a small meeting's list for the caterer has no draft mark, although it has no version", async () => {
+  const { print, editEvent } = await makeSession()
+  expect((await print("catering")).mark).toBeTruthy()
+  await editEvent({ kind: "meeting" })
+  expect((await print("catering")).mark).toBeUndefined()
+})
+
 test("a copy for the archive replaces no print", async () => {
   const { organiser: actor, print, outdated, editEvent, event, when } = await makeSession()
   for (const kind of ["rota", "run-sheet"] as const) await print(kind)
