@@ -3,6 +3,11 @@ import type { Module } from "./scan"
 /** What stands in one place only: how a second copy looks, where the one is, and in which files it is looked for, if not in all. */
 const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp }[] = [
   {
+    copy: /"NFKC"\)(?:\.toLowerCase\(\)\.replace\(\/\\s\/gu?, ""\)|\.replace\(\/\\s\/gu?, ""\)\.toLowerCase\(\))/,
+    home: "lib/kernel/compact-text.ts",
+    use: "compactText",
+  },
+  {
     copy: /<(?:TextField|input)\b[^>]*type="(?:date|time|datetime-local)"/,
     home: "components/ui/when-field.tsx",
     use: "DayField, TimeField or DayAndTimeField",

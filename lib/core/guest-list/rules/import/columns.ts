@@ -5,6 +5,7 @@ import { DECLINES, lettersOf, PERSONAL_DETAIL } from "@/lib/core/meetings/rules/
 import type { Entry } from "@/lib/core/people/rules/import/entry"
 import { SENT_AT } from "@/lib/core/people/rules/import/latest"
 import { GUEST_HEADING } from "@/lib/core/people/rules/import/party"
+import { compactText } from "@/lib/kernel/compact-text"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { GUEST_LIST_LIMITS, type Question } from "../../schema"
 import { namesSessions } from "../answers"
@@ -68,11 +69,9 @@ const OF_SESSIONS = /workshop|session|track|stream|breakout|seminar|tour|class|�
 const NO_BOOKING =
   /speak|present|chair|moderat|title|interest|wait|note|comment|second choice|\btable\b|演讲|主持|题目|候补|备注|桌/i
 
-const headingKey = (heading: string): string => heading.normalize("NFKC").toLowerCase().replace(/\s/g, "")
-
 /** Whether a heading is among the known ones, whatever its capitals and spaces. */
 export const hasHeading = (known: readonly string[], heading: string): boolean =>
-  known.some((other) => headingKey(other) === headingKey(heading))
+  known.some((other) => compactText(other) === compactText(heading))
 
 /** The question that a column answers. One that another column of the file names exactly belongs to that column. */
 const findQuestion = (heading: string, headings: readonly string[], { questions }: EventAsks): Question | undefined =>

@@ -1,3 +1,4 @@
+import { compactText } from "@/lib/kernel/compact-text"
 import { fenOf } from "@/lib/kernel/money"
 import { minutesIn } from "@/lib/kernel/when/length"
 import type { CellAt, Kind } from "../../schema/list"
@@ -27,7 +28,7 @@ function worthAbove({ remark }: CellAt<unknown>, units: Measure["units"]): numbe
 export const quantity = ({ holds, units, least, most, isWhole, spoken }: Measure): Kind<number> => ({
   holds,
   read(at) {
-    const plain = at.text.normalize("NFKC").replace(/\s/g, "").toLowerCase()
+    const plain = compactText(at.text)
     const [, whole, part = "", unit = ""] = NUMBER.exec(plain) ?? []
     const worth = unit === "" ? worthAbove(at, units) : Object.hasOwn(units, unit) ? units[unit] : undefined
     const exact = whole && worth ? Number(whole.replaceAll(",", "") + part) * worth : (spoken?.(plain) ?? null)

@@ -1,4 +1,5 @@
 import { withoutInvisible } from "@/lib/core/names/rules/characters"
+import { compactText } from "@/lib/kernel/compact-text"
 import { type Cell, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { RATINGS, type Rating, REPLY_CLASSES, type ReplyClass } from "../../schema/kinds"
@@ -8,8 +9,6 @@ export function cellText(cell: Cell | undefined): string {
   const text = withoutInvisible(textOf(cell).replace(/\s+/gu, " ")).trim()
   return saysNone(text) ? "" : text
 }
-
-const compact = (text: string): string => text.normalize("NFKC").replace(/\s/gu, "").toLowerCase()
 
 /** A name with the remarks in brackets behind it, which may hold commas themselves. */
 const ENTRY = /(?:[^、，,；;/／|\n\r（(]|[（(][^（()）]{0,60}[）)]?)+/gu
@@ -24,7 +23,7 @@ export function entriesOf(cell: Cell | undefined): string[] {
 /** What stands where a day or a rating is still to come. */
 const NOT_YET =
   /^\(?(?:(?:[尚暂还]?未|待|没有?|暂无)(?:答复|回复|办复|办结|办理|交办|评价|评|反馈|填写|定|到期)?|(?:正在)?办理中?|在办|逾期未(?:答复|回复|办结)|pending|none|notyet)\)?$/u
-export const saysNotYet = (text: string): boolean => text === "" || NOT_YET.test(compact(text))
+export const saysNotYet = (text: string): boolean => text === "" || NOT_YET.test(compactText(text))
 
 const RATING_WORDS: readonly (readonly [Rating, RegExp])[] = [
   ["dissatisfied", /[不欠](?:太|很|够|大|甚)?[满滿]意|^不[满滿]$|(?:dis|un|not)satisfied/u],
@@ -37,7 +36,7 @@ export function ratingOf(text: string): Rating | undefined {
   const answer = yesOrNo(text)
   // A figure or a cross could be a mark on any scale.
   if (answer !== null && /^[是否]$/u.test(text)) return answer ? "satisfied" : "dissatisfied"
-  return RATING_WORDS.find(([, words]) => words.test(compact(text)))?.[0]
+  return RATING_WORDS.find(([, words]) => words.test(compactText(text)))?.[0]
 }
 
 /** The heading of a column that is ticked for one rating, such as 满意情况/不满意. 是否满意 and 满意度 are none. */
@@ -52,7 +51,7 @@ const CLASS_WORDS: readonly (readonly [ReplyClass, RegExp])[] = [
 
 /** A, A类, B1, Ｂ（正在解决）, 已解决. Undefined for anything else. */
 export function classOf(text: string): ReplyClass | undefined {
-  const letter = /^\(?([a-d])(?![a-z])/.exec(compact(text))?.[1]?.toUpperCase()
+  const letter = /^\(?([a-d])(?![a-z])/.exec(compactText(text))?.[1]?.toUpperCase()
   return REPLY_CLASSES.find((known) => known === letter) ?? CLASS_WORDS.find(([, words]) => words.test(text))?.[0]
 }
 
@@ -62,6 +61,6 @@ export const worstOf = (...given: readonly (Rating | null | undefined)[]): Ratin
 
 /** What two numbers are compared by: 第012号 is 12. */
 export const numberKey = (number: string): string =>
-  compact(number)
+  compactText(number)
     .replace(/^(?:第|no\.?)|号$/gu, "")
     .replace(/^0+(?=\d)/, "")
