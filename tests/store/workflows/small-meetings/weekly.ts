@@ -1,5 +1,6 @@
 import { vi } from "vitest"
 import { mailPayload } from "@/lib/core/notices/schema"
+import { stampOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { writeInvitation } from "@/lib/platform/ics"
@@ -104,3 +105,11 @@ export async function weeklyOffice(profile = NEW_YORK) {
         .sort(),
   }
 }
+
+export const namesOf = (mails) => mails.map(({ name }) => name).sort()
+
+/** The dates that stand, each with its room and title. */
+export const shown = async ({ meetings }) =>
+  (await meetings({ cancelledAt: null })).map(
+    ({ startsAt, title, room }) => `${stampOf(startsAt, "America/New_York").slice(5)} ${room?.name} ${title}`,
+  )
