@@ -8,6 +8,8 @@ import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 /** What a calendar was last sent about one meeting. */
 export type InvitationState = {
   readonly sequence: number
+  /** How many of the latest rises of the sequence were for words alone. */
+  readonly rewordings: number
   readonly cancelled: boolean
   readonly timing: string
   readonly wording: string
@@ -17,10 +19,7 @@ export type InvitationState = {
 export const isOff = (entry: ItineraryEntry): boolean =>
   entry.cancelled || entry.open === true || entry.away !== undefined
 
-/**
- * What to send now; null for nothing. The sequence rises only with time, place, or being called off and on again, because
- * calendars then forget the person's answer (RFC 5546 §2.1.4). Other words go out under the same one.
- */
+/** What to send now; null for nothing. Every update raises the sequence, because a calendar may ignore one that does not. */
 export function nextInvitation(before: InvitationState | undefined, entry: ItineraryEntry): InvitationState | null {
   const cancelled = isOff(entry)
   if (cancelled && (before?.cancelled ?? true)) return null
@@ -30,7 +29,8 @@ export function nextInvitation(before: InvitationState | undefined, entry: Itine
   const words = [entry.title, entry.seat?.seatId, entry.chairText, entry.dress, entry.note]
   const wording = fingerprint([...words, ...Object.values(filledJoinDetails(entry))].join())
   if (before?.timing === timing && before.wording === wording) return null
-  return { cancelled, timing, wording, sequence: before ? before.sequence + Number(before.timing !== timing) : 0 }
+  const rewordings = before?.timing === timing ? before.rewordings + 1 : 0
+  return { cancelled, timing, wording, rewordings, sequence: before ? before.sequence + 1 : 0 }
 }
 
 /** The mail around an invitation. `facts`: time, place and what else is known, line by line. */

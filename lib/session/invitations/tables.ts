@@ -6,7 +6,7 @@ export const invitationTables = {
     { ...inEvent, participationId: once("Participation"), meetingId: once("Meeting"), email: contact() },
     {
       unique: [["participationId", "meetingId"]],
-      internal: "sequence cancelled timing wording",
+      internal: "sequence rewordings cancelled timing wording",
       notSearched: "The person's own rows are deleted, and the other rows hold other people's addresses.",
     },
   ),

@@ -1,14 +1,16 @@
-import { toMinutes } from "@/lib/kernel/interval"
 import { writeIcs } from "@/lib/platform/ics"
 import type { MailContent } from "../schema/mail"
 
-/** The calendar file of a mail. The sequence is the minute of writing, so that a later file replaces an earlier one. */
+/** SEQUENCE has 31 bits, which seconds since 1970 would fill in 2038. */
+const SEQUENCE_EPOCH = Date.UTC(2020, 0, 1)
+
+/** The calendar file of a mail. The sequence is the second of writing, so that a later file replaces an earlier one. */
 export const writeCalendarFile = ({ title, calendar = [] }: MailContent, url: string | undefined, now: Date): string =>
   writeIcs(
     title,
     calendar.map(({ start, end, text, cancelled = false, ...entry }) => ({
       ...entry,
-      sequence: toMinutes(now),
+      sequence: Math.floor((now.getTime() - SEQUENCE_EPOCH) / 1000),
       stamp: now,
       start: new Date(start),
       end: new Date(end),

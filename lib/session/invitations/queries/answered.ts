@@ -12,6 +12,8 @@ export type Invitee = { readonly eventId: string; readonly participationId: stri
 export type AnsweredEntry = {
   readonly email: string
   readonly sequence: number
+  /** The first sequence with the present time and place. An answer to that or a later one counts. */
+  readonly validFrom: number
   readonly isCancelled: boolean
   /** The meetings that the answer is about. None if the entry has no such date. */
   readonly about: readonly Invitee[]
@@ -59,6 +61,7 @@ async function loadSeriesEntry(tx: Tx, id: string, reply: CalendarReply, now: Da
   return {
     email: sent.person.email ?? "",
     sequence: sent.sequence,
+    validFrom: sent.sequence,
     isCancelled: sent.digest === "",
     about: about.map(inviteeOf),
     shownAt: inviteeOf(about[0] ?? coming[0] ?? last),
@@ -75,7 +78,7 @@ export async function loadAnsweredEntry(
 ): Promise<AnsweredEntry | null> {
   const sent = await tx.invitation.findUnique({ where: { id } })
   if (!sent) return loadSeriesEntry(tx, id, reply, now)
-  const { eventId, participationId, meetingId, email, sequence, cancelled } = sent
+  const { eventId, participationId, meetingId, email, sequence, rewordings, cancelled } = sent
   const shownAt = { eventId, participationId, meetingId }
-  return { email, sequence, isCancelled: cancelled, about: [shownAt], shownAt }
+  return { email, sequence, validFrom: sequence - rewordings, isCancelled: cancelled, about: [shownAt], shownAt }
 }

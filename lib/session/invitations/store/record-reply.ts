@@ -72,7 +72,8 @@ const recordAnswers = (
 
 function findObstacle(entry: AnsweredEntry, reply: CalendarReply, isSplit: boolean): UnusedReason | null {
   if (entry.email.toLowerCase() !== reply.email.toLowerCase()) return "other_address"
-  if (entry.isCancelled || entry.sequence !== reply.sequence) return "outdated"
+  const isCurrent = reply.sequence >= entry.validFrom && reply.sequence <= entry.sequence
+  if (entry.isCancelled || !isCurrent) return "outdated"
   if (isSplit || entry.about.length === 0) return "unknown_date"
   return reply.state === "ACCEPTED" || reply.state === "DECLINED" ? null : "undecided"
 }

@@ -15,6 +15,7 @@ import { enqueue } from "@/lib/core/notices/store/outbox"
 import { roundStart } from "@/lib/core/notices/store/tell-people"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { withoutJoinDetails } from "@/lib/kernel/joining/details"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -36,7 +37,7 @@ import { type InvitationState, invitationWords, nameWithEvent, nextInvitation } 
 import { inviteToSeries } from "./series"
 import { listNoticeReaders } from "./waiting-entries"
 
-const NEVER_SENT: InvitationState = { sequence: 0, cancelled: true, timing: "", wording: "" }
+const NEVER_SENT: InvitationState = { sequence: 0, rewordings: 0, cancelled: true, timing: "", wording: "" }
 
 /** `isFirst`: no earlier version had the person. */
 type Part = readonly [participationId: string, entries: readonly ItineraryEntry[], isFirst?: boolean]
@@ -114,7 +115,7 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
       if (!state || !email) return []
       const id = before?.id ?? randomUUID()
       rows.push({ ...state, id, eventId, participationId, meetingId: entry.meetingId, email })
-      const line = personalEntry(participationId, entry, now, words)
+      const line = personalEntry(participationId, state.cancelled ? withoutJoinDetails(entry) : entry, now, words)
       const time = times.get(entry.startsAt) ?? times.set(entry.startsAt, dayAndTime(line.start, zone, locale))
       const name = person?.name ?? ""
       const party = (state.cancelled && parties?.get(participationId)) || []
@@ -137,7 +138,9 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
         ...mail,
         to: email,
         pageOf: participationId,
-        calendarBefore: before ? pick(before, ["sequence", "cancelled", "timing", "wording"]) : NEVER_SENT,
+        calendarBefore: before
+          ? pick(before, ["sequence", "rewordings", "cancelled", "timing", "wording"])
+          : NEVER_SENT,
         calendar: {
           ...pick(line, ["place", "text"]),
           cancelled: state.cancelled,
@@ -161,7 +164,8 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
   const mails = await inChunks(parts, invite, (some) => enqueue(tx, some, now))
   await tx.$executeRaw`
     INSERT INTO "Invitation" SELECT * FROM json_populate_recordset(NULL::"Invitation", ${JSON.stringify(rows)}::json) ON CONFLICT (id) DO UPDATE
-    SET (email, sequence, cancelled, timing, wording) = (excluded.email, excluded.sequence, excluded.cancelled, excluded.timing, excluded.wording)`
+    SET (email, sequence, rewordings, cancelled, timing, wording) =
+      (excluded.email, excluded.sequence, excluded.rewordings, excluded.cancelled, excluded.timing, excluded.wording)`
   return mails
 }
 

@@ -53,7 +53,8 @@ const dropOutdatedEntries = (tx: Tx, eventId: string, now: Date): Promise<number
         SELECT count(*) FROM "OutboxMessage" WHERE "orderKey" = series."orderKey" AND number >= oldest) THEN earlier END AS earlier
       FROM series
     ), restored AS (
-      UPDATE "Invitation" SET sequence = (earlier->>'sequence')::int FROM known WHERE id = "orderKey"
+      UPDATE "Invitation" SET sequence = (earlier->>'sequence')::int, rewordings = coalesce((earlier->>'rewordings')::int, 0)
+      FROM known WHERE id = "orderKey"
         AND (cancelled AND earlier->>'cancelled' = 'true' OR timing = earlier->>'timing' AND wording = earlier->>'wording')
       RETURNING ids[1] AS newest
     ), kept AS (

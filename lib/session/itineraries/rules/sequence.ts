@@ -1,4 +1,5 @@
-import { withoutJoinDetails } from "@/lib/kernel/joining/details"
+import { pickJoinDetails, withoutJoinDetails } from "@/lib/kernel/joining/details"
+import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { Change, ItineraryEntry } from "../schema"
 import { diffItineraries, placeOf } from "./diff"
@@ -22,7 +23,7 @@ export function follow(earlier: EarlierPart | null, fresh: readonly ItineraryEnt
   const entries = now.map((entry) => {
     const previous = known.get(entry.meetingId)
     if (!previous) return { ...entry, sequence: 0 }
-    const isRevised = touched.has(entry.meetingId) || placeOf(previous) !== placeOf(entry)
+    const isRevised = touched.has(entry.meetingId) || !isSame(calendarFacts(previous), calendarFacts(entry))
     return { ...entry, sequence: previous.sequence + Number(isRevised) }
   })
   const present = new Set(now.map((entry) => entry.meetingId))
@@ -30,6 +31,16 @@ export function follow(earlier: EarlierPart | null, fresh: readonly ItineraryEnt
   const revised = entries.filter((entry) => !isSame(entry, known.get(entry.meetingId)))
   return { entries, revised, changes: joinedOrLeft(earlier, fresh) ?? changes }
 }
+
+/** What a calendar shows of a line. It also changes where nobody is notified, as for a new chair or during leave. */
+const calendarFacts = (entry: ItineraryEntry): object => ({
+  ...pick(entry, ["title", "startsAt", "endsAt", "floor", "address", "chairText", "dress", "note", "cancelled"]),
+  ...pickJoinDetails(entry),
+  place: placeOf(entry),
+  seat: entry.seat && pick(entry.seat, ["section", "row", "label"]),
+  isRemote: Boolean(entry.remote),
+  isOpen: Boolean(entry.open),
+})
 
 /** Somebody who is no longer invited loses the joining details. */
 const takenOut = (entry: ItineraryEntry): ItineraryEntry => ({

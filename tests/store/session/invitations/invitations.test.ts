@@ -82,13 +82,13 @@ async function arrived(later = 0) {
   return read.filter(({ summary }) => summary.includes("代表团审议"))
 }
 
-it("invites only those concerned, and raises the sequence for a time but not for words", async () => {
+it("invites only those concerned, and raises the sequence with every update", async () => {
   for (const data of [MOVED, { note: "请带报告" }, { cancelledAt: minute(0) }, { cancelledAt: null }]) {
     await arrived()
     await changeDebate(data)
   }
   const all = await arrived()
-  expect(all.map(({ step }) => step)).toEqual(["REQUEST 0", "REQUEST 1", "REQUEST 1", "CANCEL 2", "REQUEST 3"])
+  expect(all.map(({ step }) => step)).toEqual(["REQUEST 0", "REQUEST 1", "REQUEST 2", "CANCEL 3", "REQUEST 4"])
   expect([...new Set(all.map(({ to, uid }) => to + uid))]).toEqual([expect.stringContaining("ligong@")])
   expect(all[1]).toMatchObject({
     start: MOVED.startsAt,

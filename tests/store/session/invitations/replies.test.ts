@@ -102,6 +102,24 @@ test("a no to a single meeting replaces a yes in the list of replies", async () 
   expect(await repliesOf("Ann")).toEqual(["LEAVE"])
 })
 
+test("an answer to a single meeting counts after new words, but not after a new time", async () => {
+  const { answer, repliesOf, unused, edit, on, deliver, invitations } = await answeringOffice("")
+  const first = { ...invitations }
+  for (const note of ["Bring the report", "Bring both reports"]) {
+    accepted(await edit(await on("2027-03-01"), "one", { note }))
+    await deliver()
+  }
+  expect(invitations.Ann).toContain("SEQUENCE:2")
+  await answer("Ann", [["ACCEPTED"]], { sent: first.Ann })
+  expect(await repliesOf("Ann")).toEqual(["ATTEND"])
+  const sent = invitations.Bob
+  accepted(await edit(await on("2027-03-01"), "one", { from: "11:00", to: "12:00" }))
+  await deliver()
+  await answer("Bob", [["ACCEPTED"]], { sent })
+  expect(await repliesOf("Bob")).toEqual(["NONE"])
+  expect(await unused()).toMatchObject([{ detail: expect.stringContaining("earlier version") }])
+})
+
 test("an answer that is not recorded waits for the organiser until it is marked as seen", async () => {
   const { answer, unused, edit, on, deliver, invitations, admin, pass } = await answeringOffice()
   const sent = invitations.Bob

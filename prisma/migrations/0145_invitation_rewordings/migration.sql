@@ -1,0 +1,1 @@
+ALTER TABLE "Invitation" ADD COLUMN "rewordings" INTEGER NOT NULL DEFAULT 0;
