@@ -1,10 +1,12 @@
 import type { Reporting } from "@/lib/core/contracts/change"
 import { confirmDecline, tellAboutPlaces } from "@/lib/core/guest-list/store/tell"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { fillInSeatsOf } from "@/lib/seating/store/seat-everybody"
 import { rewriteOwnSchedules } from "@/lib/session/itineraries/store/follow-answers"
 import { writingIn } from "@/lib/workflows/late-change/store/absences"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
+import { type Returns, tellMissedJoining } from "@/lib/workflows/publishing/store/missed-joining"
 import type { Answered } from "../rules/answers"
 
 /** Changed choices and days reach people's own schedules at once. Seats follow in the draft, and are announced with the next version. */
@@ -43,6 +45,21 @@ export async function tellReturned(reporting: Reporting, participationIds: reado
     const writing = await writingIn(reporting, eventId)
     if (writing) await tellAboutPlaces(writing, answerIds)
   }
+}
+
+/** Gives people who come after all the joining details that have changed during their leave. */
+export async function catchUpReturned(reporting: Reporting, participationIds: readonly string[]): Promise<void> {
+  const places = await reporting.tx.participation.findMany({
+    where: { id: { in: [...participationIds] }, event: { versions: { some: { status: "PUBLISHED" } } } },
+    select: { id: true, eventId: true },
+    orderBy: { eventId: "asc" },
+  })
+  const returns: Returns[] = []
+  for (const [eventId, own] of groupedBy(places, (place) => place.eventId)) {
+    const writing = await writingIn(reporting, eventId)
+    if (writing) returns.push({ writing, ids: own.map(({ id }) => id) })
+  }
+  await tellMissedJoining(returns)
 }
 
 /** An attendee who cancels on their own link gets that in writing. */

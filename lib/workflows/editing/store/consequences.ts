@@ -22,7 +22,7 @@ import { type Places, peopleGo, peopleReturned } from "@/lib/workflows/late-chan
 import { findHeld, followUnpublished } from "@/lib/workflows/publishing/store/at-once"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import type { InEvent } from "../rules/changes"
-import { confirmOwnLeave, followAnswers, tellReturned } from "./answers"
+import { catchUpReturned, confirmOwnLeave, followAnswers, tellReturned } from "./answers"
 import type { Edited } from "./watch"
 
 /** What an edit takes away. The modules can only pass on or free what belongs to it while its rows exist. */
@@ -113,6 +113,7 @@ export function consequencesOf(reporting: Reporting, edited: Edited): Rest[] {
     ...each(edited.plans, (own, { event }) => followMeetingChanges({ ...own, event })),
     ...each(edited.answered ? [edited.answered] : [], followAnswers),
     ...each(edited.returning.length > 0 ? [edited.returning] : [], tellReturned),
+    ...each(edited.returning.length > 0 ? [edited.returning] : [], catchUpReturned),
     ...each(edited.assignedIn, async (own, eventId) => {
       const writing = await writingIn(own, eventId)
       if (writing) await listUnaddressedOwners(writing)

@@ -2,7 +2,7 @@ import { z } from "zod"
 import type { Told, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
-import { type HeardValue, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { type HeardValue, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isHere } from "@/lib/core/presence/rules/is-here"
 import { ABOUT_RETURN } from "@/lib/core/presence/rules/remarks"
@@ -11,7 +11,7 @@ import { diffItineraries } from "@/lib/session/itineraries/rules/diff"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
-import { awayOnlyIn, beforeLeavePart } from "../rules/leave"
+import { awayOnlyIn, beforeLeavePart, findVersionAtReturn } from "../rules/leave"
 import { factKeyOf, isMeetingKey, isSeatChange, meetingKeyOf, type PlanBeliefs } from "../rules/plan-facts"
 
 const say = wordsOf("changes")
@@ -39,13 +39,16 @@ function findMissed(
   const since = (number: number): Change[] =>
     diffItineraries(versions.find((version) => version.number <= number)?.entries.filter(isOfMeeting) ?? [], [entry])
   const meetingKey = meetingKeyOf(entry.meetingId)
-  const sharedSince = (number: number): Change[] => since(number).filter((change) => keyOf(change) === meetingKey)
+  const atReturn = findVersionAtReturn(notes, entry.meetingId, lastTold.number)
+  const isShared = (change: Change): boolean =>
+    keyOf(change) === meetingKey || (atReturn !== undefined && keyOf(change) === INVITATION)
+  const sharedSince = (number: number): Change[] => since(number).filter(isShared)
   const note = notes.find(({ part, key }) => part === beforeLeavePart(firstMissed.number) && key === meetingKey)
-  const believed = z.number().array().optional().parse(note?.value) ?? [lastTold.number]
+  const believed = atReturn ? [atReturn] : (z.number().array().optional().parse(note?.value) ?? [lastTold.number])
   const outdated = believed.find((number) => sharedSince(number).length > 0)
   // If this version restores what they know, comparing its change with that leaves nothing to tell.
   const shared = sharedSince(outdated ?? Infinity)
-  const personal = since(lastTold.number).filter((change) => keyOf(change) !== meetingKey)
+  const personal = since(lastTold.number).filter((change) => !isShared(change))
   return [
     ...shared.map((change) => ({ change, heard: outdated ?? believed[0] ?? lastTold.number })),
     ...personal.map((change) => ({ change, heard: lastTold.number })),

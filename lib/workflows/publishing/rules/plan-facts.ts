@@ -27,6 +27,9 @@ const OWN_FACTS: Partial<Record<Change["code"], string>> = {
 
 export const isSeatChange = ({ code }: Change): boolean => OWN_FACTS[code] === "seat"
 
+/** Whether a change is of somebody's own seat, role or speech. */
+export const isPersonalChange = ({ code }: Change): boolean => code in OWN_FACTS
+
 /** The key of what all who attend a meeting share: its time, room and title. */
 export const meetingKeyOf = (meetingId: string): string => `meeting ${meetingId}`
 export const isMeetingKey = (key: string): boolean => key.startsWith(meetingKeyOf(""))
