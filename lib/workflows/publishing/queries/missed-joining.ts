@@ -43,7 +43,7 @@ export async function loadMissedJoining(
       .filter(({ away, open, cancelled, endsAt }) => (away || open) && !cancelled && new Date(endsAt) > now)
       .filter(({ meetingId, startsAt }) => isHere(presence, id, { meetingId, startsAt: new Date(startsAt) }))
       .map(({ away: _, ...entry }) => findMissedJoining(entry, versions, notes))
-      .filter((one) => one !== null)
+      .filter((meeting) => meeting !== null)
     if (missed.length > 0) found.set(id, missed)
   }
   return found

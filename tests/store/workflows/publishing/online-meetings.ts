@@ -16,9 +16,9 @@ import { type Entry, entriesIn, inboxOf } from "./inbox"
 const DETAILS = { joinUrl: "https://video.example.org/first", joinNumber: "111 222", joinPasscode: "first-code" }
 
 /** `change` edits and announces. `announce` publishes the draft as it stands. */
-type Held = { change(data: object): Promise<unknown>; announce(): Promise<unknown> }
+type Organised = { change(data: object): Promise<unknown>; announce(): Promise<unknown> }
 
-async function smallMeeting(rule: string): Promise<Held> {
+async function smallMeeting(rule: string): Promise<Organised> {
   const { hold, send, edit, on } = await weeklyOffice()
   await switchOn({ kind: "mail", url: "smtp://mail.invalid", sign: "office@example.org" })
   const { meetingId } = accepted(await hold({ rule, ...DETAILS }))
@@ -29,7 +29,7 @@ async function smallMeeting(rule: string): Promise<Held> {
   }
 }
 
-async function event(sessions: readonly string[]): Promise<Held> {
+async function event(sessions: readonly string[]): Promise<Organised> {
   vi.spyOn(clock, "now").mockReturnValue(NOW)
   const { actor, eventId, addPeople, publish } = await conference()
   await switchOn({ kind: "mail", url: "smtp://mail.invalid", sign: "office@example.org" })
@@ -56,7 +56,7 @@ export const ONLINE_KINDS = Object.keys(KINDS) as (keyof typeof KINDS)[]
 
 /** A meeting with joining details, whose invitation Ann has received. */
 export async function onlineMeeting(kind: keyof typeof KINDS) {
-  const held = await KINDS[kind]()
+  const meeting = await KINDS[kind]()
   const inbox = inboxOf("Ann")
   const receive = (): Promise<string[]> => {
     const now = new Date(clock.now().getTime() + 20 * 60_000)
@@ -68,5 +68,5 @@ export async function onlineMeeting(kind: keyof typeof KINDS) {
   /** The first entry of Ann's feed. */
   const feedEntry = async (): Promise<Entry> =>
     entriesIn(feedText(await personFeed(id), { ...entryWords("en"), kinds: {}, calendarName: String }))[0]
-  return { ...held, receive, calendar: inbox.calendar, feedEntry }
+  return { ...meeting, receive, calendar: inbox.calendar, feedEntry }
 }
