@@ -125,10 +125,11 @@ test.each([1, 3, 8])(
       if (way === "import" && file[name][column] !== value && model.people[name][column] !== value) {
         file[name][column] = value
         const outcome = await forum.addPeople(csv())
-        if (!model.isEntered(name, column)) {
-          accepted(outcome)
-          model.change(name, { [column]: value }, true)
-        }
+        const isKept = model.isEntered(name, column)
+        // A ticket's name is also stored as text, which the file replaces although the entered days stay.
+        const writes = !isKept || column === "Ticket"
+        expect(outcome.ok || outcome.refusal.code, about).toBe(writes ? true : "nothing_to_import")
+        if (!isKept) model.change(name, { [column]: value }, true)
       } else if (way === "table") {
         const cell = {
           RSVP: ["reply", value === "Yes" ? "COMING" : "DECLINED"],
