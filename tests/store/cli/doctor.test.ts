@@ -3,6 +3,8 @@ import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, expect, onTestFinished, test, vi } from "vitest"
 import { run } from "@/lib/cli/doctor"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
 import { hashPassword } from "@/lib/platform/password-hash"
 import { seal } from "@/lib/platform/sealed"
 import { commandOf, type Done } from "@/tests/support/command"
@@ -45,6 +47,13 @@ test("the doctor says how the automatic back-ups stand", async () => {
   expect(await doctor()).toMatch(/✓ 最近一次自动备份在 3 小时前/)
   await made(1, "ENOSPC")
   expect(await doctor()).toMatch(/✗ 自动备份失败：ENOSPC/)
+})
+
+test("the doctor warns until a backup exists elsewhere", async () => {
+  onTestFinished(async () => void (await asOwner('DELETE FROM "BackupCopy"')))
+  expect(await doctor()).toMatch(/^! 其他位置没有 7 天内的备份/m)
+  await db().backupCopy.create({ data: { way: "download", place: "", madeAt: clock.now() } })
+  expect(await doctor()).toMatch(/^✓ 其他位置存有近期的备份/m)
 })
 
 test("the doctor names a paused channel and its cause", async () => {
