@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs"
 import { defineConfig } from "vitest/config"
 import { BaseSequencer, type TestSpecification } from "vitest/node"
 
@@ -36,12 +37,8 @@ const asserting = { expect: { requireAssertions: true } }
 /** Journeys set the clocks of their server and their pages instead (tests/support/product.ts). */
 const withClock = [...shared.setupFiles, "tests/support/clock-setup.ts"]
 
-/** Files that load all modules anew, which costs least while few are loaded. Then those that take longest, longest first. */
+/** The files that take longest: those that reset the modules, and then the others. */
 const FIRST = [
-  "rules/app/committee-words",
-  "rules/app/closed-meeting",
-  "rules/logistics/visits/rooms-panel",
-  "rules/session/documents/office-font",
   "rules/releases/programs",
   "rules/core/imports/disguises",
   "rules/logistics/lodging/allocate",
@@ -65,9 +62,11 @@ const FIRST = [
   "journeys/day/attendance/the-day",
 ]
 
-const place = ({ moduleId }: TestSpecification): number => {
+/** A file that resets the modules makes its worker load them all anew, which costs least while few are loaded. */
+function placeOf({ moduleId }: TestSpecification): number {
   const found = FIRST.findIndex((name) => moduleId.endsWith(`/tests/${name}.test.ts`))
-  return found < 0 ? FIRST.length : found
+  if (found >= 0) return found
+  return readFileSync(moduleId, "utf8").includes("vi.resetModules()") ? -1 : FIRST.length
 }
 
 /** Starts the long files first, so that at the end of a run no processor waits for one of them. Otherwise vitest's own order. */
@@ -75,7 +74,10 @@ class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files)
     const group = (file: TestSpecification) => file.project.config.sequence.groupOrder
-    return sorted.sort((a, b) => group(a) - group(b) || place(a) - place(b))
+    return sorted
+      .map((file) => ({ file, place: placeOf(file) }))
+      .sort((a, b) => group(a.file) - group(b.file) || a.place - b.place)
+      .map(({ file }) => file)
   }
 }
 
