@@ -1,7 +1,7 @@
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest"
+import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished, vi } from "vitest"
 import { z } from "zod"
 import { main } from "@/lib/cli/main"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -10,6 +10,7 @@ import { clock } from "@/lib/platform/clock"
 import { closeDb, db } from "@/lib/platform/db"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { makeDatabase } from "@/tests/support/clone"
+import { cloneDatabase, TEMPLATE } from "@/tests/support/clone-database"
 import { commandOf } from "@/tests/support/command"
 import { FETCHED, fetchedSurface, parameterSurface } from "@/tests/support/releases/address-surface"
 import { changesIn, lostFrom, surfaceShape } from "@/tests/support/releases/compare"
@@ -60,16 +61,21 @@ if (RECORDING) {
   writeRecord(RECORDING, "database-runs.json", await databaseSurface(DATABASE_LINES, huiwu))
 }
 
-async function emptyDatabase(): Promise<void> {
+/** Replaces the database with an empty one. Without tables, the next command has to run every migration, which takes seconds. */
+async function emptyDatabase({ hasTables = true } = {}): Promise<void> {
   await closeDb()
-  await ask(database.url, "DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+  await cloneDatabase(
+    inject("databaseServer"),
+    new URL(database.url).pathname.slice(1),
+    hasTables ? TEMPLATE : "template0",
+  )
 }
 
 describe.each(RELEASES)("the back-up of %s", (release) => {
   const { secret, loginName, ids } = accessOf(release)
   const isRecent = releasesAfter("c8b65e88").includes(release)
   beforeAll(async () => {
-    await emptyDatabase()
+    await emptyDatabase({ hasTables: false })
     vi.stubEnv("NEXTAUTH_SECRET", secret)
     vi.spyOn(clock, "now").mockReturnValue(RECORDED_AT)
     const { code, err } = await huiwu("restore", fileOf(release, "backup.huiwu"))
@@ -229,7 +235,8 @@ describe.each(releasesAfter("e991d55"))("the event files of %s", (release) => {
 
   it("are imported with all their rows", async () => {
     vi.spyOn(clock, "now").mockReturnValue(RECORDED_AT)
-    await emptyDatabase()
+    // An import also has to work before the first start, which one release shows for all.
+    await emptyDatabase({ hasTables: release !== releasesAfter("e991d55")[0] })
     for (const file of files) expect(await lostByImport(file)).toEqual([])
   })
 
