@@ -1,6 +1,6 @@
 import { LOCALES } from "../locale"
 import { JOIN_LIMITS, type JoinDetails } from "./details"
-import { withoutLinks } from "./links"
+import { replaceLinks } from "./links"
 
 /** `phoneCode` is typed after dialling. */
 type Kind = "number" | "passcode" | "phoneCode" | "phone"
@@ -11,7 +11,7 @@ export type Code = { readonly kind: Kind; readonly value: string; readonly phras
 const LONGEST_PHRASE = 300
 
 const NUMBER_LABEL = /\bID\b|(?:meeting|webinar) (?:number|no\b)|access code|会议(?:号|号码|编号)?$|入会号/i
-const PASSCODE_WORDS = `(?:numeric )?(?:(?:meeting|webinar|event) )?pass(?:code|word)|(?:会议|入会|参会)?(?:密码|口令)`
+const PASSCODE_WORDS = `(?:(?:zoom|teams|webex|腾讯会议) ?)?(?:numeric )?(?:(?:meeting|webinar|event) )?pass(?:code|word)|(?:会议|入会|参会)?(?:密码|口令)`
 const PASSCODE = new RegExp(
   String.raw`^(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
   "iu",
@@ -26,9 +26,14 @@ const PHRASE_END = new RegExp(String.raw`[，。；]|(?<=\d)[,;/]? (?=${PASSCODE
 
 export const digitsOf = (text: string): string => text.replace(/\D/g, "")
 
+/** A passcode may follow a link on its line. */
+const AFTER_LINK = new RegExp(String.raw`\0[,;]? ?(?=${PASSCODE_WORDS})`, "giu")
+
 /** The phrases of a line, without links, bullets and invisible marks. */
 export const splitPhrases = (line: string): string[] =>
-  withoutLinks(line.replace(/<(?:tel|sip|mailto):[^<>]{0,200}>|\p{Cf}/gu, ""))
+  replaceLinks(line.replace(/<(?:tel|sip|mailto):[^<>]{0,200}>|\p{Cf}/gu, ""), "\0")
+    .replace(AFTER_LINK, "；")
+    .replaceAll("\0", "")
     .replace(/<>/g, "")
     .replace(/\s+/gu, " ")
     .split(PHRASE_END)

@@ -61,7 +61,7 @@ function tidy(match: string): string {
 
 export const findLinks = (text: string): string[] => [...new Set(text.match(LINK)?.map(tidy))].filter(parse)
 
-export const withoutLinks = (text: string): string => text.replace(LINK, "")
+export const replaceLinks = (text: string, mark: string): string => text.replace(LINK, mark)
 
 /** The links that may open the meeting: one if that is certain. An invitation can give its meeting's address in several forms. */
 export function chooseJoinLinks(links: readonly string[]): string[] {

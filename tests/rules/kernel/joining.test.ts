@@ -99,6 +99,8 @@ test.each([
     "Ask Tom: +44 7700 900123\nWiFi password: guest2027",
   ],
   ["+44 7700 900123 Tom", undefined],
+  ["Slides at https://example.org/slides Passcode: 602417", "Slides at https://example.org/slides"],
+  ["Zoom passcode 602417\nBring lunch", "Bring lunch"],
 ])("of the remarks %j stays %j", (note, rest) => {
   expect(extractJoinDetails(note, URL)?.rest).toBe(rest)
 })

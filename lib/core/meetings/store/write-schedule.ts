@@ -41,6 +41,7 @@ export async function writeSchedule(
       chairText,
       note,
       dress,
+      ...entry.joining,
       position,
       imported,
       keptColumns: keeps.kept,

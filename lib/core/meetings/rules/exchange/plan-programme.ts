@@ -14,7 +14,7 @@ import { indexRoster, type RosterIndex } from "../roster-index"
 import type { ScopeRoster } from "../scope"
 import { maskJoinDetails, timeWords } from "../summary"
 import { splitBilledLines, withBilledPeople } from "./billed-lines"
-import { takeInvitation } from "./invitation"
+import { splitInvitation, takeInvitation } from "./invitation"
 import { matchPeople, type NameIndex, nameIndex, namesInRoster, ROLES_OF, singleNames } from "./match-people"
 import { type AskedRoom, matchedRoomId, matchedRoomTitle, matchRooms, type RoomMatch } from "./match-rooms"
 import { ownFeed } from "./own-feed"
@@ -241,7 +241,8 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     const match = byExternal.get(incoming.id) ?? byId.get(incoming.id)
     const found = match && !used.has(match.id) ? match : undefined
     if (found) used.add(found.id)
-    const { joining, mark, ...texts } = takeInvitation(incoming, found, found && input.imported?.get(found.id))
+    const { joining: invitation, ...texts } = splitInvitation(incoming)
+    const { joining, mark } = takeInvitation(invitation, found, found && input.imported?.get(found.id))
     const { values: plain, people } = valuesOf({ ...incoming, ...texts }, found, index, input)
     const read = { ...plain, joining }
     const values = found ? keepByHand(read, found, index, input) : read

@@ -4,15 +4,17 @@ import type { Change } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { hasSameJoinDetails } from "@/lib/kernel/joining/details"
 import { listed } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem } from "../../schema"
 import { usualWord } from "../../schema/kinds"
+import { takeInvitation } from "../exchange/invitation"
 import { roomIdsOf } from "../rooms"
 import { sameItem } from "../scope-words"
 import { isSignedUp } from "../sign-ups"
-import { timeWords } from "../summary"
+import { maskJoinDetails, timeWords } from "../summary"
 import { agendaIn, agendaText, reportersIn, withKnownItems } from "./agenda"
 import { itemsIn, linkAsBefore, type NameOf, namesText, PEOPLE_PARTS, peoplePartOf } from "./billed"
 import { type ImportedMeeting, partsByHand, saidOf, type Told, withParts } from "./by-hand"
@@ -200,7 +202,8 @@ export function planImport(
     const columns = given && withFormerColumns(given, known ?? {})
     const stored = (found && !used.has(found.id) && found.keptColumns) || []
     const keeps = updateKept(withoutNewFields(stored, columns), keptAt(incoming))
-    const provenance = { keeps, said: saidOf(incoming, columns, known ?? {}, nameOf) }
+    const { joining, mark } = takeInvitation(incoming.joining, found, known)
+    const provenance = { keeps, said: { ...saidOf(incoming, columns, known ?? {}, nameOf), ...mark } }
     if (!found || used.has(found.id))
       return { entry: incoming, action: "create", meetingId: null, changes: [], ...provenance }
     used.add(found.id)
@@ -209,7 +212,7 @@ export function planImport(
       return { entry: incoming, action: "unchanged", meetingId: found.id, changes: [], ...provenance }
     const parentCode = found.parentId === null ? "" : (codeOf.get(found.parentId) ?? "")
     const otherRoomIds = withoutRoomsOfCopies(incoming.otherRoomIds, found, existing)
-    const whole = completed({ ...incoming, otherRoomIds }, found, parentCode, columns, nameOf)
+    const whole = completed({ ...incoming, otherRoomIds, joining }, found, parentCode, columns, nameOf)
     const before = view(found, parentCode)
     const stays = (known ? partsByHand(whole, found, known, nameOf) : []).filter(
       (field) => !takes(incoming, { field, from: before[field], to: view(whole, whole.parentCode)[field] }),
@@ -219,11 +222,13 @@ export function planImport(
     // The same people in another order are no change.
     const isSame = (field: Compared): boolean =>
       before[field] === after[field] || (["speaker", "moderator"].includes(field) && before.people === after.people)
-    const changes = COMPARED.filter((field) => !isSame(field)).map((field) => ({
+    const changes: FieldChange[] = COMPARED.filter((field) => !isSame(field)).map((field) => ({
       field,
       from: before[field],
       to: after[field],
     }))
+    if (joining && !hasSameJoinDetails(found, joining))
+      changes.push({ field: "joinUrl", from: maskJoinDetails(found), to: maskJoinDetails(joining) })
     const action = changes.length + keeps.changes.length > 0 ? "update" : "unchanged"
     // A note that has become the agenda was not emptied by hand.
     const isNoteGone = entry.note === "" && found.note !== ""

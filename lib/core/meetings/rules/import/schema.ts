@@ -1,5 +1,6 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import type { Interval } from "@/lib/kernel/interval"
+import type { JoinDetails } from "@/lib/kernel/joining/details"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import type { Cell } from "@/lib/kernel/sheets/sheet"
 import type { MeetingPlan, ScopeItem } from "../../schema"
@@ -103,6 +104,8 @@ export type ScheduleEntry = Place & {
   agenda: MeetingPlan["agenda"]
   note: string
   dress: string
+  /** Taken out of the remarks or the description. */
+  joining?: JoinDetails
   scopes: readonly ScopeItem[]
 }
 

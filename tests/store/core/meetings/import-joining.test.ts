@@ -1,0 +1,44 @@
+import { expect, test } from "vitest"
+import { db } from "@/lib/platform/db"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
+import { seenSchedule, takeSchedule } from "@/tests/support/imports/schedule"
+import { event } from "./stage"
+
+freshDatabase()
+
+const LINK = "https://us06web.zoom.us/j/86655443322"
+const fileOf = (heading, cell) => ({
+  name: "programme.csv",
+  bytes: Buffer.from(`Date,Time,Title,${heading}\n2027-01-12,9:00-10:00,Annual meeting,"${cell}"`),
+})
+
+test.each([
+  ["Notes", "note", `Zoom ${LINK} Passcode: CODE`, "Zoom"],
+  [
+    "Notes",
+    "note",
+    `Bring your papers.\n${LINK}\nMeeting ID: 866 5544 3322\nPasscode: CODE\nTea first.`,
+    "Bring your papers. Tea first.",
+  ],
+  ["Description", "description", `The year in review.\n${LINK}\nPasscode: CODE`, "The year in review."],
+])(
+  "an invitation under %s goes to the joining details, and follows the file until they are edited: %#",
+  async (heading, field, cell, rest) => {
+    const { eventId, actor } = await event()
+    const withCode = (code) => fileOf(heading, cell.replace("CODE", code))
+    const stored = () => db().meeting.findFirstOrThrow({ where: { eventId } })
+
+    accepted(await takeSchedule(actor, eventId, withCode("771204")))
+    const { imported, ...meeting } = await stored()
+    expect(meeting).toMatchObject({ joinUrl: LINK, joinPasscode: "771204", [field]: rest })
+    expect(JSON.stringify(imported)).not.toContain("771204")
+    expect((await seenSchedule(actor, eventId, withCode("771204"))).counts).toMatchObject({ unchanged: 1 })
+
+    accepted(await takeSchedule(actor, eventId, withCode("880315")))
+    expect(await stored()).toMatchObject({ joinPasscode: "880315", [field]: rest })
+
+    await db().meeting.updateMany({ where: { eventId }, data: { joinPasscode: "123456" } })
+    expect((await seenSchedule(actor, eventId, withCode("880315"))).counts).toMatchObject({ unchanged: 1 })
+  },
+)
