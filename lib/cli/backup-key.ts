@@ -2,7 +2,7 @@ import { createHmac } from "node:crypto"
 import { readFileSync } from "node:fs"
 import path from "node:path"
 import { SHORTEST_PASSPHRASE } from "@/lib/kernel/backup-passphrase"
-import type { Key } from "@/lib/platform/backup/seal"
+import type { BackupFile, Key } from "@/lib/platform/backup/seal"
 import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import type { Options } from "./options"
@@ -50,3 +50,9 @@ export const keyAdvice = (asked: Pick<Options, "data" | "key" | "plain">): strin
     `It is encrypted and opens only with ${file}: keep a copy of that apart from the backups.`,
   )
 }
+
+/** The file that a command names, with what opens it. */
+export const backupToOpen = (asked: Options, name: string): BackupFile => ({
+  file: path.resolve(name),
+  key: backupKey(asked),
+})

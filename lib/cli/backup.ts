@@ -7,8 +7,7 @@ import { reasonOf } from "@/lib/platform/log"
 import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { recordIfElsewhere, reportCopy } from "./backup-elsewhere"
-import { backupKey, keyAdvice, keyPlace } from "./backup-key"
-import { backupToOpen, noteSealedBackup } from "./backup-unsealed"
+import { backupKey, backupToOpen, keyAdvice, keyPlace } from "./backup-key"
 import { tryRestore } from "./backup-verify"
 import { refuseNeverStarted, visitDatabase } from "./database"
 import { usesExternalDatabase } from "./external-mark"
@@ -18,7 +17,7 @@ import { hasSecret } from "./secret"
 const rowsIn = (tables: readonly { rows: number }[]): number => tables.reduce((sum, table) => sum + table.rows, 0)
 
 async function verify(asked: Options, file: string): Promise<number> {
-  const { tables, madeAt } = await tryRestore(await backupToOpen(asked, file, null))
+  const { tables, madeAt } = await tryRestore(backupToOpen(asked, file))
   console.log(
     bilingual(
       `备份可以恢复：${madeAt}，${tables.length} 张表、${rowsIn(tables)} 行，内容逐表核对一致。`,
@@ -59,7 +58,6 @@ export async function run(argv: string[]): Promise<number> {
         `${to} cannot be written (${error.code}), so there is no backup. Name a file in a folder that exists, is writable and has space.`,
       )
     })
-    if (about.key !== null) noteSealedBackup(asked.data)
     // The backup is good, also where the database or the folder takes nothing more.
     await recordIfElsewhere(database.url, to, asked.data, about.madeAt).catch((error: unknown) =>
       console.error(

@@ -15,7 +15,6 @@ import { asJson } from "./conflicts/as-json"
 import { optionsOf } from "./conflicts/options"
 import { readAs, readAsText } from "./conflicts/read-as"
 import { meetingsWithin, readPlan } from "./conflicts/read-plan"
-import { severityInJson } from "./earlier-values"
 import { sayAsides } from "./files/asides"
 import { InputError, inputSentence } from "./input-error"
 import { localeOf } from "./language"
@@ -82,11 +81,9 @@ export async function run(argv: string[]): Promise<number> {
     const { prepared, findings: all } = conflictsOf(plan)
     const findings = all.filter(({ kind }) => judged.has(kind))
     const advised = new Set(findings.slice(0, MOST_ADVISED))
-    // Scripts read the offers for an assembly by their position.
-    const byMeeting = !prepared.plan.settings?.hasOpenSessions
     // Rooms known only by name are not offered, because their size is unknown.
     const offersOf: OffersOf = (finding) =>
-      advised.has(finding) ? solvingMoves(finding, prepared, 3, asked.rooms !== null, byMeeting) : []
+      advised.has(finding) ? solvingMoves(finding, prepared, 3, asked.rooms !== null) : []
     const others = findAll(
       CHECKS.filter(({ noun }) => noun !== "occupancy"),
       { plan },
@@ -100,7 +97,7 @@ export async function run(argv: string[]): Promise<number> {
         ...others.map((finding) => ({
           kind: finding.code,
           code: finding.code,
-          severity: severityInJson(finding.severity),
+          severity: finding.severity,
           subject: findingWords(locale, plan.zone).finding(finding),
         })),
       ]

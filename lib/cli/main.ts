@@ -3,6 +3,7 @@ import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { disableEnvFile, loadEnvFile } from "./env-file"
 import { localeOf, normaliseLanguage } from "./language"
 import { UsageError } from "./options"
+import { refuseRemovedSettings } from "./removed-settings"
 import { describeOptions, describeUsage, NEXT_LINE } from "./usage"
 
 /**
@@ -256,6 +257,7 @@ async function dispatch(argv: readonly string[]): Promise<number> {
   // What works on invented data must never reach the installation's database or mail server.
   if (["demo", "bench", "drill"].includes(name) || (name === "dev" && rest.includes("--demo"))) disableEnvFile()
   else loadEnvFile()
+  refuseRemovedSettings()
   return command.run(rest)
 }
 

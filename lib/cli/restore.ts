@@ -12,9 +12,8 @@ import { withClient } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { productRoot } from "@/lib/platform/root"
 import { backupFolder } from "./backup-keep"
-import { backupKey, keyAdvice } from "./backup-key"
+import { backupKey, backupToOpen, keyAdvice } from "./backup-key"
 import { loadBackup } from "./backup-load"
-import { backupToOpen } from "./backup-unsealed"
 import { isBuilt } from "./build"
 import { openDatabase } from "./database"
 import { withUsableFactor } from "./doctor/accounts"
@@ -70,7 +69,7 @@ async function warnOfUnreadableFactors(data: string, databaseUrl: string): Promi
 }
 
 async function restore(asked: Options, file: string, databaseUrl: string): Promise<void> {
-  const from = await backupToOpen(asked, file, databaseUrl)
+  const from = backupToOpen(asked, file)
   const copy = (): Promise<void> => keepReplaced(asked, databaseUrl, from.key).catch(refuseWithoutCopy)
   const beforeWriting = ({ madeAt }: Header): Promise<void> =>
     noteRestore(databaseUrl, asked.data, from.file, new Date(madeAt))

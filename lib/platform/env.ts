@@ -32,8 +32,6 @@ const shape = z.object({
     .string()
     .regex(/^(?:[REPH]S(?:256|384|512)|EdDSA)$/)
     .optional(),
-  /** 1: values and headings as the first release wrote them (lib/platform/first-output.ts). */
-  HUIWU_OUTPUT_VERSION: z.enum(["1", "2"]).optional(),
   /** How many proxies in front write down who asked (lib/platform/client-address.ts). */
   HUIWU_TRUST_PROXY: z
     .string()
@@ -78,7 +76,6 @@ const words: Record<string, readonly [zh: string, en: string]> = {
     "应为签名算法，如 RS256、ES256、HS256",
     "must be a signing algorithm such as RS256, ES256 or HS256",
   ],
-  HUIWU_OUTPUT_VERSION: ["应为 1 或 2", "must be 1 or 2"],
   HUIWU_TRUST_PROXY: ["应为反向代理的层数，如 1", "must be the number of proxies in front, such as 1"],
   MAIL_FROM: ["应为发件人，如 会务 <huiwu@example.cn>", "must be a sender such as Huiwu <huiwu@example.cn>"],
 }

@@ -5,24 +5,15 @@ import { type Locale, localeOf } from "@/lib/kernel/locale"
 import { gatherWords, type Words } from "@/lib/kernel/message-files"
 import { oncePer } from "@/lib/kernel/recent"
 import { inUsEnglish, usesUsEnglish } from "@/lib/kernel/us-english"
-import { FIRST_HEADINGS, wantsFirstOutput } from "./first-output"
 import { productRoot } from "./root"
 
 const loaded = new Map<string, Words>()
 
-function reword(messages: Words, key: string, text: string): void {
-  const [name = "", ...rest] = key.split(".")
-  const inner = messages[name]
-  if (typeof inner === "object") reword(inner, rest.join("."), text)
-  else messages[name] = text
-}
-
 /** All messages of a language, one namespace per file below messages/<locale>/. The developer server reads them anew each time. */
 export function messagesOf(locale: Locale): Words {
   const folder = `${productRoot()}/messages/${locale}`
-  const earlier = wantsFirstOutput() ? FIRST_HEADINGS[locale] : undefined
   const isUs = usesUsEnglish(locale)
-  const name = `${folder}${earlier ? " 1" : ""}${isUs ? " US" : ""}`
+  const name = `${folder}${isUs ? " US" : ""}`
   const known = loaded.get(name)
   if (known && process.env.NODE_ENV !== "development") return known
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".json"))
@@ -30,7 +21,6 @@ export function messagesOf(locale: Locale): Words {
     files.map((file) => [file, JSON.parse(readFileSync(join(folder, file), "utf8")) as Words]),
   )
   const messages = isUs ? inUsEnglish(written, JSON.parse(readFileSync(`${folder}-US.json`, "utf8"))) : written
-  for (const [key, text] of Object.entries(earlier ?? {})) reword(messages, key, text)
   loaded.set(name, messages)
   return messages
 }

@@ -41,7 +41,7 @@ export const veteranTables = {
     },
     {
       ...office,
-      internal: "kind scope repeat everyDay startMinute endMinute stopMinutes followed lastPlan closedAt revision",
+      internal: "kind scope repeat everyDay startMinute endMinute stopMinutes followed closedAt revision",
     },
   ),
   RoundTeam: localTable(

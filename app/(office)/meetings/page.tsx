@@ -30,8 +30,6 @@ import { SeriesPanel } from "./series-panel"
 const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
 const shown = z.object({
   body: idInput.optional().catch(undefined),
-  /** Changes nothing, because `page` always turns the past meetings. Released addresses have it. */
-  past: z.string().optional().catch(undefined),
   page: pageNumber,
   q: z.string().trim().max(60).catch(""),
 })

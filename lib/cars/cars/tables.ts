@@ -83,5 +83,4 @@ export const carsTables = {
     { tripId: of("Trip"), requestId: of("CarRequest") },
     { belongsTo, key: ["tripId", "requestId", "leg", "kind"], internal: "leg kind at inferred" },
   ),
-  CarChange: localTable({ byName: account() }, { belongsTo, internal: "id day kind record at undoneAt" }),
 }

@@ -7,7 +7,6 @@ import type { Locale } from "@/lib/kernel/locale"
 import type { Alternative } from "@/lib/schedule/conflicts/rules/alternatives"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import type { Finding, FindingKind } from "@/lib/schedule/conflicts/schema"
-import { severityInJson } from "../earlier-values"
 import { readAs } from "./read-as"
 
 /** The short kinds in the command's JSON, where they differ from the exact `code`. */
@@ -79,7 +78,7 @@ export function asJson(
   return {
     kind: KIND[finding.kind] ?? finding.kind,
     code: finding.kind,
-    severity: severityInJson(finding.severity),
+    severity: finding.severity,
     subject,
     a: label(finding.a),
     b: label(finding.b),

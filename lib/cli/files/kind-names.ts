@@ -1,6 +1,5 @@
 import { kindNamesWith } from "@/lib/core/meetings/queries/kind-names"
 import { isMeetingKind, type KindNames, kindFromWords } from "@/lib/core/meetings/schema/kinds"
-import { withoutLaterKinds } from "../earlier-values"
 import { InputError } from "../input-error"
 
 /**
@@ -16,5 +15,5 @@ export function kindNamesOf(pairs: string | undefined): KindNames {
     names[kind] = name.trim()
   }
   const own = Object.entries(names).map(([kind, name]) => [name.toLowerCase(), kind])
-  return { ...withoutLaterKinds(kindNamesWith({})), ...Object.fromEntries(own) }
+  return { ...kindNamesWith({}), ...Object.fromEntries(own) }
 }

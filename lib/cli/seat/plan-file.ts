@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { eventSettings } from "@/lib/core/events/schema"
 import { kindFromWords } from "@/lib/core/meetings/schema/kinds"
 import { CATEGORIES, type Participant, SEXES } from "@/lib/core/people/schema"
 import { GROUP_ROLES } from "@/lib/core/people/schema/fields"
@@ -7,9 +8,9 @@ import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
 import type { Locale } from "@/lib/kernel/locale"
 import { seatingSettings } from "@/lib/seating/schema"
 import { constraints } from "@/lib/seating/schema/constraint"
-import { customsInFile, customsInJson, kindInJson, withoutLaterKinds } from "../earlier-values"
 import { openJson } from "../files/json"
 import { InputError } from "../input-error"
+import { upgradePlanFile } from "./upgrade"
 
 const text = z.string().max(400)
 const participant: z.ZodType<Participant> = z.object({
@@ -40,7 +41,7 @@ const participant: z.ZodType<Participant> = z.object({
 const seatedMeeting = z.object({
   id: text,
   title: text,
-  kind: text.transform((words) => kindFromWords(words, withoutLaterKinds({}))),
+  kind: text.transform((words) => kindFromWords(words)),
   /** ISO instants (UTC), null without a time. */
   startsAt: text.nullable().default(null),
   endsAt: text.nullable().default(null),
@@ -64,7 +65,7 @@ const planFile = z.object({
   explain: z.array(z.looseObject({ code: text, why: z.string().max(2000) })).default([]),
   holds: z.array(z.object({ seatId: text, forParticipationId: text })).default([]),
   meeting: seatedMeeting,
-  customs: customsInFile,
+  customs: eventSettings,
   settings: seatingSettings,
   constraints: constraints.default([]),
   hall: hallDescription,
@@ -80,12 +81,10 @@ export const PLAN_FILE_LIMITS: JsonLimits = { ...JSON_LIMITS, mb: 50, values: 2_
 export function readPlanFile(file: string, locale: Locale): PlanFile {
   const { value, read } = openJson(file, locale, PLAN_FILE_LIMITS)
   if (!("hall" in Object(value)) || !("roster" in Object(value))) throw new InputError("plan_without_hall", { file })
-  // Another release may have written more.
+  upgradePlanFile(value)
+  // Other programs may have added fields.
   return read(planFile, { foreign: true })
 }
 
 /** A plan as it is printed and written. */
-export function planJson(plan: PlanFile): string {
-  const meeting = { ...plan.meeting, kind: kindInJson(plan.meeting.kind) }
-  return JSON.stringify({ ...plan, meeting, customs: customsInJson(plan.customs) }, null, 1)
-}
+export const planJson = (plan: PlanFile): string => JSON.stringify(plan, null, 1)

@@ -5,13 +5,12 @@ import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { type SeatingSettings, type SeatTaken, seatingSettings } from "@/lib/seating/schema"
 import { type Constraint, constraint } from "@/lib/seating/schema/constraint"
-import { customsInFile } from "../earlier-values"
 import { openJson } from "../files/json"
 import { findGroup, findPerson, findSeat, seatWord } from "./find"
 
 /** rules.json: all parts may be missing. People, delegations and seats are named in words. */
 const rulesFile = z.object({
-  customs: customsInFile.partial().default({}),
+  customs: eventSettings.partial().default({}),
   settings: seatingSettings.prefault({}),
   constraints: z
     .array(z.looseObject({ kind: z.string().max(40) }))

@@ -1,5 +1,5 @@
 import type { CheckSet, MendPages } from "@/lib/core/findings/schema"
-import type { AnyRows, Tables } from "@/lib/kernel/tables/table"
+import type { Tables } from "@/lib/kernel/tables/table"
 import type { Cell } from "./change-kinds"
 import type { Facts } from "./facts"
 
@@ -29,10 +29,6 @@ export type Noun = {
 
   /** What no page would have let anybody enter, in the rows of an event file: "Task.#.afterIds" → the first such row, or -1. */
   readonly faultsInFile?: (rows: never) => Readonly<Record<string, number>>
-  /** Its tables as they are taken from a file, which may be of an earlier release. `written`: the rows without their defaults. */
-  readonly fromFile?: (rows: never, written: AnyRows) => AnyRows
-  /** Its tables as they are exported, with the fields that are `onlyInFile`. */
-  readonly toFile?: (rows: never) => AnyRows
 
   /** What it adds to the stream of findings. */
   readonly checks?: readonly CheckSet<never>[]

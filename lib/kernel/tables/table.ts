@@ -29,8 +29,6 @@ type Options<Row> = {
   readonly unique?: readonly (readonly string[])[]
   /** Further columns, with spaces between them. They stay out of the event file, and hold only what the program writes. */
   readonly internal?: string
-  /** Released fields of the event file that other columns have replaced. They are read and written, but not stored. */
-  readonly onlyInFile?: Readonly<Record<string, z.ZodType>>
   /** SQL: which of the event's rows are in its file. `$1` is the id of the event. */
   readonly inFile?: string
   /** A row of the office is in the file when the event uses it, or when it uses all rows that these columns refer to. */

@@ -4,15 +4,12 @@ import { withChoice } from "@/lib/core/findings/rules/with-choice"
 import { taskChecks, workChecks } from "./checks"
 import { taskFacts } from "./facts"
 import { taskFaults } from "./rules/dependencies"
-import { withAnnouncementColumns, withMarks } from "./rules/in-file"
 import { taskTables } from "./tables"
 
 export const tasks = {
   name: "tasks",
   tables: taskTables,
   faultsInFile: taskFaults,
-  fromFile: withAnnouncementColumns,
-  toFile: withMarks,
   checks: [taskChecks, workChecks],
   facts: taskFacts,
   checkOrder: 80,

@@ -84,7 +84,6 @@ export const taskTables = {
     },
     {
       internal: "createdAt revision",
-      onlyInFile: { told: z.record(z.string(), z.number()).default({}) },
       staysBehind: ({ oneOff }) => oneOff,
       nextTime: ({ ownerId }, { now }) => ({
         status: "OPEN" as const,

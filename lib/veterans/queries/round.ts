@@ -27,7 +27,7 @@ export const RIDE_ORIGIN = PRIVATE_ORIGIN
 const coded = z.object({ kind: z.enum(ROUND_KINDS), scope: z.enum(ROUND_SCOPES), repeat: z.enum(REPEATS) })
 const resultOf = z.enum(STOP_RESULTS)
 
-export const roundOf = ({ rollId: _, lastPlan: __, followed: ___, closedAt, ...row }: RoundRow): Round => ({
+export const roundOf = ({ rollId: _, followed: __, closedAt, ...row }: RoundRow): Round => ({
   ...row,
   ...coded.parse(row),
   closed: closedAt !== null,

@@ -168,9 +168,7 @@ describe.each(RELEASES)("a server on the back-up of %s", (release) => {
     expect(failed).toEqual([])
   })
 
-  it("leads from /rooms/blocks to the closures, and tells anybody its health with the versions", async () => {
-    const moved = await open("/rooms/blocks?room=[roomId]")
-    expect([moved.status, moved.headers.get("location")]).toEqual([308, `/rooms/closures?room=${ids.roomId}`])
+  it("tells anybody its health with the versions", async () => {
     const health = await (await open("/api/health", { cookie: "" })).json()
     expect(health).toEqual({
       status: "ok",

@@ -57,7 +57,7 @@ export async function phoneOf(id: string): Promise<Page> {
 
 /** The checker reads the change with this heading on a phone, and publishes it. */
 export async function checkOnPhone(heading: string | RegExp): Promise<void> {
-  const page = await signedIn("shenhe", `/events/${await sample.eventId()}/change/check`, { viewport: PHONE })
+  const page = await signedIn("shenhe", `/events/${await sample.eventId()}/publish`, { viewport: PHONE })
   await page.getByRole("heading", { name: heading }).waitFor()
   expect(await page.getByText("草稿中的其他修改").count(), "people whom the change does not explain").toBe(0)
   await page.mouse.wheel(0, 20_000)

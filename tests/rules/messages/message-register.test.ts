@@ -2,7 +2,6 @@ import { IntlMessageFormat } from "intl-messageformat"
 import { describe, expect, it } from "vitest"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Words } from "@/lib/kernel/message-files"
-import { FIRST_HEADINGS } from "@/lib/platform/first-output"
 import { messagesOf } from "@/lib/platform/messages"
 
 /** The office's word for a thing, and other words for it that messages do not use. */
@@ -167,7 +166,8 @@ describe("English, in plain words", () => {
   })
 
   it("says attendee and place card, except in the headings and sheet names of exports, which programs read", () => {
-    const onScreen = english.filter(({ key }) => !(key in FIRST_HEADINGS.en) && !key.startsWith("documents.sheet."))
+    const headings = ["bookings.weekly.columns.people", "documents.column.people", "schedule.importing.fields.scope"]
+    const onScreen = english.filter(({ key }) => !headings.includes(key) && !key.startsWith("documents.sheet."))
     expect(faults(onScreen, /\b(?:participant|name card)s?\b/i)).toEqual([])
   })
 })

@@ -3,14 +3,17 @@ import { describe, expect, it } from "vitest"
 import { descriptionText } from "@/lib/workflows/api/store/description"
 import type { Json } from "@/tests/support/api/breaches"
 import { apiChanges } from "@/tests/support/releases/api-changes"
-import { fileOf, RECORDING, releasesAfter, writeRecord } from "@/tests/support/releases/recorded"
+import { unexplained } from "@/tests/support/releases/breaks"
+import { fileOf, LAST_RELEASE, RECORDING, writeRecord } from "@/tests/support/releases/recorded"
 
 if (RECORDING) writeRecord(RECORDING, "openapi.json", JSON.parse(descriptionText()))
 
 const descriptionOf = (release: string): Json => JSON.parse(readFileSync(fileOf(release, "openapi.json"), "utf8"))
 
-it.each(releasesAfter("62881751"))("a client of the API of %s keeps working", (release) => {
-  expect(apiChanges(descriptionOf(release), JSON.parse(descriptionText()))).toEqual([])
+it("a client of the last release's API keeps working", () => {
+  expect(unexplained("openapi.json", apiChanges(descriptionOf(LAST_RELEASE), JSON.parse(descriptionText())))).toEqual(
+    [],
+  )
 })
 
 describe("a description against the recorded one", () => {
@@ -23,8 +26,8 @@ describe("a description against the recorded one", () => {
   const news = (api: Json): Json => bodyOf(api.webhooks["booking.created"].post).properties.data
   const parameter = (required: boolean) => ({ name: "floor", in: "query", required, schema: text() })
 
-  // The cases name a few addresses of one record, which never changes.
-  const whole = descriptionOf("c8b65e88")
+  // The cases name a few addresses of the recorded description.
+  const whole = descriptionOf(LAST_RELEASE)
   const paths = Object.entries(whole.paths).filter(([path]) => /^\/(?:rooms|bookings)/.test(path))
   const recorded = { ...whole, paths: Object.fromEntries(paths) }
 

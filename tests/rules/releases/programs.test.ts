@@ -1,19 +1,18 @@
-import { writeFileSync } from "node:fs"
+import { readFileSync, writeFileSync } from "node:fs"
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest"
 import { z } from "zod"
 import { clock } from "@/lib/platform/clock"
+import { BREAKS, unexplained } from "@/tests/support/releases/breaks"
 import { COMMAND_LINES, PLAN_LINE } from "@/tests/support/releases/command-lines"
 import { commandSurface } from "@/tests/support/releases/command-surface"
 import { changesIn, lostFrom, surfaceShape } from "@/tests/support/releases/compare"
 import { installObservers } from "@/tests/support/releases/observe"
 import {
   fileOf,
+  LAST_RELEASE,
   RECORDED_AT,
   RECORDING,
-  RELEASES,
   readRecord,
-  releasesAfter,
-  SETTINGS_FOR,
   writeRecord,
 } from "@/tests/support/releases/recorded"
 import { answerShape, runLine, withoutSentences } from "@/tests/support/releases/run-command"
@@ -40,32 +39,35 @@ if (RECORDING) {
   )
 }
 
+it.each(Object.keys(BREAKS))("the changelog gives the step for %s", (name) => {
+  const [, steps] = readFileSync("CHANGELOG.md", "utf8").split(/^### /m)
+  expect(steps).toContain(name)
+})
+
 const fromSource = sourceSurface()
 
-describe.each(RELEASES)("programs written for %s keep working", (release) => {
+describe("programs written for the last release keep working", () => {
+  const release = LAST_RELEASE
   const runs = readRecord(release, "runs.json", z.record(z.string(), answerShape))
   let now: Awaited<ReturnType<typeof commandSurface>>
   beforeAll(async () => {
-    for (const [name, value] of Object.entries(SETTINGS_FOR[release] ?? {})) vi.stubEnv(name, value)
-    now = await commandSurface(Object.keys(runs), release).finally(() => vi.unstubAllEnvs())
+    now = await commandSurface(Object.keys(runs), release)
   })
 
   it("has every command, flag, choice, setting, address, field of a file and heading", () => {
     const recorded = readRecord(release, "commands.json", surfaceShape)
-    expect(lostFrom(recorded, { ...fromSource, ...now.surface })).toEqual([])
+    expect(unexplained("commands.json", lostFrom(recorded, { ...fromSource, ...now.surface }))).toEqual([])
   })
 
   it.each(Object.keys(runs))("huiwu %s", (line) => {
-    expect(changesIn(runs[line], now.answers[line])).toEqual([])
+    expect(unexplained(line, changesIn(runs[line], now.answers[line]))).toEqual([])
   })
 
   it("has a recorded answer of every command with --json", () => {
     const withJson = Object.entries(readRecord(release, "commands.json", surfaceShape))
       .filter(([subject, flags]) => subject.startsWith("flags of ") && flags.includes("--json"))
       .map(([subject]) => subject.replace("flags of ", ""))
-    const onDatabase = releasesAfter("62881751").includes(release)
-      ? Object.keys(readRecord(release, "database-runs.json", surfaceShape))
-      : []
+    const onDatabase = Object.keys(readRecord(release, "database-runs.json", surfaceShape))
     const answered = [
       ...Object.keys(runs).filter((line) => runs[line]?.json !== undefined),
       ...onDatabase.filter((line) => line.includes("--json")),

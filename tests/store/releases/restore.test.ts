@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterEach, beforeEach, expect, it, vi } from "vitest"
@@ -33,9 +33,11 @@ afterEach(async () => {
   rmSync(data, { recursive: true })
 })
 
-it("takes a back-up of the release that could not seal with a warning, and keeps what --force replaces", async () => {
-  expect(await huiwu("restore", FIRST)).toMatchObject({ code: 1, err: expect.stringContaining("--force") })
-  expect(await huiwu("restore", FIRST, "--force")).toMatchObject({ code: 0, err: expect.stringContaining("Warning") })
+it("takes an unencrypted backup of the first release only with --plain, and keeps what --force replaces", async () => {
+  expect(await huiwu("restore", FIRST, "--plain")).toMatchObject({ code: 1, err: expect.stringContaining("--force") })
+  expect(await huiwu("restore", FIRST, "--force")).toMatchObject({ code: 1, err: expect.stringContaining("--plain") })
+  expect(await venues()).toEqual(["文化宫"])
+  expect(await huiwu("restore", FIRST, "--force", "--plain")).toMatchObject({ code: 0 })
   expect(await venues()).toEqual(["云溪宾馆", "人民会堂"])
 
   const [replaced = ""] = readdirSync(path.join(data, "backups"))
@@ -49,32 +51,6 @@ it("holds the messages of an earlier release's backup, which an upgrade alone do
   expect(await holds()).toHaveLength(0)
   await huiwu("restore", FIRST, "--force", "--plain", "--no-copy")
   expect(await holds()).toHaveLength(1)
-})
-
-it.each<[string, () => Promise<unknown>]>([
-  ["by the command", () => huiwu("backup", path.join(data, "elsewhere"))],
-  [
-    "into its folder of back-ups",
-    () => {
-      mkdirSync(path.join(data, "backups"))
-      return backUp("backups/huiwu-2027-01-11-0200-upgrade.huiwu", "a long passphrase")
-    },
-  ],
-  [
-    "on another server of its database",
-    () =>
-      ask(
-        database.url,
-        `INSERT INTO "BackupRun" (id, "startedAt", "finishedAt", host, file) VALUES ('b', now(), now(), 'h', 'f')`,
-      ),
-  ],
-])("refuses that back-up where the installation has made a sealed one %s", async (_, makeSealed) => {
-  await makeSealed()
-  expect(await huiwu("restore", FIRST, "--force")).toMatchObject({
-    code: 1,
-    err: expect.stringMatching(/has made encrypted.*--plain/),
-  })
-  expect(await venues()).toEqual(["文化宫"])
 })
 
 it("needs --plain for a back-up that could have been sealed and is not", async () => {

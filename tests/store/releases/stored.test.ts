@@ -1,7 +1,7 @@
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
-import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished, vi } from "vitest"
+import { afterAll, beforeAll, describe, expect, inject, it, vi } from "vitest"
 import { z } from "zod"
 import { main } from "@/lib/cli/main"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -13,6 +13,7 @@ import { makeDatabase } from "@/tests/support/clone"
 import { cloneDatabase, TEMPLATE } from "@/tests/support/clone-database"
 import { commandOf } from "@/tests/support/command"
 import { FETCHED, fetchedSurface, parameterSurface } from "@/tests/support/releases/address-surface"
+import { unexplained } from "@/tests/support/releases/breaks"
 import { changesIn, lostFrom, surfaceShape } from "@/tests/support/releases/compare"
 import { DATABASE_LINES, databaseSurface } from "@/tests/support/releases/database-lines"
 import { installObservers } from "@/tests/support/releases/observe"
@@ -20,12 +21,12 @@ import {
   accessOf,
   backupOf,
   fileOf,
+  LAST_RELEASE,
   RECORDED_AT,
   RECORDING,
   RELEASES,
   readRecord,
   releasesAfter,
-  SETTINGS_FOR,
   writeRecord,
 } from "@/tests/support/releases/recorded"
 import { compareWithBackup, unfilled } from "@/tests/support/releases/stored-rows"
@@ -78,7 +79,8 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
     await emptyDatabase({ hasTables: false })
     vi.stubEnv("NEXTAUTH_SECRET", secret)
     vi.spyOn(clock, "now").mockReturnValue(RECORDED_AT)
-    const { code, err } = await huiwu("restore", fileOf(release, "backup.huiwu"))
+    const { file, key } = backupOf(release)
+    const { code, err } = await huiwu("restore", file, ...(key === null ? ["--plain"] : []))
     if (code !== 0) throw new Error(err)
   })
 
@@ -110,39 +112,39 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
       expect([Number(opened?.rows), seen, (await officeSettingsOf()).sharing]).toEqual([0, 0, "unasked"])
     })
 
-  it("gives the same feeds, exports and answers, at addresses with the same parameters", async () => {
-    await actAs(loginName)
-    for (const [name, value] of Object.entries(SETTINGS_FOR[release] ?? {})) {
-      vi.stubEnv(name, value)
-      onTestFinished(() => void vi.stubEnv(name, undefined))
-    }
-    const recorded = readRecord(release, "addresses.json", surfaceShape)
-    const fetched = Object.keys(recorded).flatMap((subject) => /^answer of (.*)/.exec(subject)?.[1] ?? [])
-    expect(fetched).toContain("/feeds/[eventFeed]/calendar.ics")
-    expect(
-      lostFrom(recorded, { ...(await fetchedSurface(fetched, ids)), ...(await parameterSurface(ids, recorded)) }),
-    ).toEqual([])
+  it("has an audit log that verifies", async () => {
+    expect((await huiwu("audit", "verify")).code).toBe(0)
   })
 
-  it.each([
-    ["audit verify", 0],
-    ["mail retry", 0],
-    ["sessions shenhe", 0],
-    ["unlock nobody", 1],
-    ["unlock", 2],
-    ["claim", 1],
-    ["backup", 2],
-    ["restore missing.huiwu", 1],
-  ])("huiwu %s exits with %i", async (line, code) => {
-    expect((await huiwu(...line.split(" "))).code).toBe(code)
-  })
+  if (release === LAST_RELEASE) {
+    it("gives the same feeds, exports and answers, at addresses with the same parameters", async () => {
+      await actAs(loginName)
+      const recorded = readRecord(release, "addresses.json", surfaceShape)
+      const fetched = Object.keys(recorded).flatMap((subject) => /^answer of (.*)/.exec(subject)?.[1] ?? [])
+      expect(fetched).toContain("/feeds/[eventFeed]/calendar.ics")
+      const now = { ...(await fetchedSurface(fetched, ids)), ...(await parameterSurface(ids, recorded)) }
+      expect(unexplained("addresses.json", lostFrom(recorded, now))).toEqual([])
+    })
 
-  if (releasesAfter("62881751").includes(release))
+    it.each([
+      ["mail retry", 0],
+      ["sessions shenhe", 0],
+      ["unlock nobody", 1],
+      ["unlock", 2],
+      ["claim", 1],
+      ["backup", 2],
+      ["restore missing.huiwu", 1],
+    ])("huiwu %s exits with %i", async (line, code) => {
+      expect((await huiwu(...line.split(" "))).code).toBe(code)
+    })
+
     it("gives the same answers to the commands that work on it", async () => {
       const recorded = readRecord(release, "database-runs.json", surfaceShape)
       expect(Object.keys(recorded)).not.toEqual([])
-      expect(lostFrom(recorded, await databaseSurface(Object.keys(recorded), huiwu))).toEqual([])
+      const now = await databaseSurface(Object.keys(recorded), huiwu)
+      expect(unexplained("database-runs.json", lostFrom(recorded, now))).toEqual([])
     })
+  }
 
   if (isRecent) {
     it("lists who has yet to hear of a meeting or of a cancellation, and how the others were told", async () => {
@@ -216,8 +218,8 @@ async function lostByImport(file: string): Promise<string[]> {
       others.map((other) => changesIn(row, other, name)).sort((a, b) => a.length - b.length)[0]
     return rows.flatMap((row) => nearest(row) ?? [])
   })
-  // The import counts as a change of the draft.
-  return lost.filter((change) => !change.startsWith("Event.draftRevision "))
+  // The import counts as a change of the draft. Marks become columns, which tests/store/session/tasks/upgrade.test.ts compares.
+  return lost.filter((change) => !/^(?:Event\.draftRevision|Task\.told) /.test(change))
 }
 
 const DEMO_FILES = ["assembly-event.json", "assembly-call.json", "assembly-retreat.json"]

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs"
 import { isDeepStrictEqual } from "node:util"
 import { main } from "@/lib/cli/main"
+import { withoutRetiredFields } from "@/lib/workflows/event-file/rules/upgrade/upgrade"
 import { commandOf } from "../command"
-import { addTo, type Surface } from "./compare"
+import { addTo, isObject, type Surface } from "./compare"
 import { fieldsOf, observing } from "./observe"
 import { type Answer, pathOf, runLine } from "./run-command"
 
@@ -34,6 +35,10 @@ async function flagSurface(lines: readonly string[]): Promise<Surface> {
   return surface
 }
 
+/** An event file loses its retired fields before a schema sees it. */
+const asValidated = (value: unknown): unknown =>
+  isObject(value) && value.tables ? { ...value, tables: withoutRetiredFields(value.tables) } : value
+
 /** Runs a line, and adds the choices of its flags and the formats of the JSON files that it reads. */
 function runObserved(line: string, release: string, surface: Surface): Promise<Answer> {
   const files = line.split(" ").filter((word) => word.endsWith(".json") && pathOf(word, release) !== word)
@@ -44,7 +49,7 @@ function runObserved(line: string, release: string, surface: Surface): Promise<A
       flags = Object.keys(all)
     },
     schema: (schema, input) => {
-      const [file] = values.find(([, value]) => isDeepStrictEqual(value, input)) ?? []
+      const [file] = values.find(([, value]) => isDeepStrictEqual(asValidated(value), input)) ?? []
       if (file) addTo(surface, `format of ${file}`, fieldsOf(schema))
       // The first schema after the flags were read is theirs.
       else if (flags.length > 0) {

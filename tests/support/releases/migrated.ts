@@ -1,6 +1,6 @@
 import { OFFICE_ID } from "@/lib/core/events/schema"
 
-/** "Table.column" → SQL that gives its old value from today's tables, where the row is `t`. Null: it is not compared. */
+/** "Table.column" → SQL that gives its old value from today's tables, where the row is `t`. Null: it is not compared. "Table.*" is a dropped table. */
 export type Migrated = Readonly<Record<string, string | null>>
 
 const replaced = (text: string, earlier: Readonly<Record<string, string>>): string =>
@@ -56,10 +56,12 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   "0132": { "Task.told": null },
   // A cache key, which is renewed with its snapshot.
   "0138": { "PlanVersion.snapshotStamp": null },
+  // Undo history that no release after c8b65e88 could use. The marks in `HeardFact` are compared as those of 0132.
+  "0145": { "CarChange.*": null, "Round.lastPlan": null },
 }
 
 /** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/conference.test.ts checks what they become. */
-const REWRITTEN: Readonly<Record<string, RegExp>> = { "0138": /Passcode: / }
+const REWRITTEN: Readonly<Record<string, RegExp>> = { "0138": /Passcode: /, "0145": /"marks": \{"list"/ }
 
 export const isRewrittenSince = (schema: string, cell: string): boolean =>
   Object.entries(REWRITTEN).some(([number, cells]) => number > schema && cells.test(cell))

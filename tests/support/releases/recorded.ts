@@ -9,7 +9,7 @@ export const INPUTS = path.join(FOLDER, "inputs")
 /** The commit that is being recorded (tests/README.md); undefined in an ordinary run. */
 export const RECORDING = process.env.HUIWU_RECORD_RELEASE
 
-/** The released commits whose promises are held. While one is recorded, only that one. */
+/** The released commits whose stored data is held. While one is recorded, only that one. */
 export const RELEASES: readonly string[] = RECORDING
   ? [RECORDING]
   : readdirSync(FOLDER).filter((name) => /^[0-9a-f]{7,40}$/.test(name))
@@ -21,10 +21,8 @@ const EARLIEST = ["e991d55", "62881751", "c8b65e88", "70fa522fa", "36f3aca5a"] a
 export const releasesAfter = (release: (typeof EARLIEST)[number]): string[] =>
   RELEASES.filter((name) => !EARLIEST.slice(0, EARLIEST.indexOf(release) + 1).some((early) => early === name))
 
-/** What scripts written for a release must set (docs/operating/upgrading.md). */
-export const SETTINGS_FOR: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  e991d55: { HUIWU_OUTPUT_VERSION: "1" },
-}
+/** The release whose commands, addresses and API are held. It alone has their recordings. */
+export const LAST_RELEASE = RECORDING ?? "53e9b87aa"
 
 export const fileOf = (release: string, name: string): string => path.join(FOLDER, release, name)
 

@@ -19,6 +19,7 @@ const cellsOf = (copied: string): string[][] =>
 
 async function lostOf(client: Client, { name, columns }: TableInfo, copied: string, schema: string): Promise<string[]> {
   const migrated = migratedSince(schema)
+  if (migrated[`${name}.*`] === null) return []
   const kept = columns.filter((column) => migrated[`${name}.${column}`] !== null)
   const values = kept.map((column) => migrated[`${name}.${column}`] ?? `t."${column}"`)
   const now = await text(client.query(copyTo(`COPY (SELECT ${values.join(", ")} FROM "${name}" t) TO STDOUT`))).then(

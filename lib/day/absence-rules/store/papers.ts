@@ -9,7 +9,6 @@ import type { Locale } from "@/lib/kernel/locale"
 import { officialDay } from "@/lib/kernel/official/dates"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
-import { wantsFirstOutput } from "@/lib/platform/first-output"
 import { wordsFor } from "@/lib/platform/messages"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
@@ -148,7 +147,7 @@ export async function printAbsences(
       : refuse({ code: "nothing_to_print" })
   }
   const series = chosenSeries(seriesIn(pageData.records, period), input.series, pageData)
-  const assembly = wantsFirstOutput() ? "congress" : assemblyOf(pageData.event)
+  const assembly = assemblyOf(pageData.event)
   const { people, byGroup, byPerson } = attendanceStatistics(
     pageData.people,
     series?.records ?? [],

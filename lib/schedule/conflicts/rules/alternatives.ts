@@ -196,13 +196,7 @@ const blockersIn = oncePer((prepared: Prepared) => {
 
 /** Yields the alternatives for a finding lazily: those that clear the most conflicts first, then rooms before times, then by
  * ease of moving. Rooms that are a little too small, or free a little later, come last. */
-function* offersFor(
-  finding: Finding,
-  prepared: Prepared,
-  limit: number,
-  otherRooms = true,
-  byMeeting = false,
-): Generator<Alternative> {
+function* offersFor(finding: Finding, prepared: Prepared, limit: number, otherRooms = true): Generator<Alternative> {
   const kinds = (["room", "time"] as const).filter((kind) => isSolvedBy(finding, kind))
   // One person's clash is no reason to solve another kind of conflict by a new time.
   const callsForMove = (blocker: Finding): boolean =>
@@ -225,7 +219,7 @@ function* offersFor(
         clears: Math.max(1, blockers.filter((blocker) => isSolvedBy(blocker, kind)).length),
       }))
   })
-  ways.sort((x, y) => y.clears - x.clears || (byMeeting ? 0 : kinds.indexOf(x.kind) - kinds.indexOf(y.kind)))
+  ways.sort((x, y) => y.clears - x.clears || kinds.indexOf(x.kind) - kinds.indexOf(y.kind))
   const compromises: RoomAlternative[] = []
   for (const { meeting, others, kind } of ways) {
     const finder = finderOf(meeting, prepared, otherRooms)
@@ -235,7 +229,7 @@ function* offersFor(
       continue
     }
     for (const offer of roomAlternatives(finder, limit))
-      if (!byMeeting && offer.shortBy + offer.wait > 0) compromises.push(offer)
+      if (offer.shortBy + offer.wait > 0) compromises.push(offer)
       else yield offer
   }
   yield* compromises
@@ -243,16 +237,11 @@ function* offersFor(
 
 /**
  * The moves that solve a finding: the best free rooms and the nearest free times of its meetings, while everything else stays in
- * place. Empty when nothing fits or nothing needs to move. Without `otherRooms` only times are offered. `byMeeting`: all of one
- * meeting before those of the next.
+ * place. Empty when nothing fits or nothing needs to move. Without `otherRooms` only times are offered.
  */
-export const solvingMoves = (
-  finding: Finding,
-  prepared: Prepared,
-  limit = 3,
-  otherRooms = true,
-  byMeeting = false,
-): Alternative[] => [...offersFor(finding, prepared, limit, otherRooms, byMeeting)]
+export const solvingMoves = (finding: Finding, prepared: Prepared, limit = 3, otherRooms = true): Alternative[] => [
+  ...offersFor(finding, prepared, limit, otherRooms),
+]
 
 /** The moves to suggest. One person's clash gets none if it can be solved for that person. */
 export const alternatives = (finding: Finding, prepared: Prepared, limit = 3): Alternative[] =>

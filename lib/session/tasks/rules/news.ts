@@ -7,7 +7,6 @@ import { instantOf } from "@/lib/kernel/zoned"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import { announcedDeadline, isAnnounced, OFF, presentDeadline, type TaskState } from "./announced"
 import { announcedOccasion, compareOccasions, parseOccasion } from "./occasion"
-import { reminderMarks } from "./released-marks"
 import { remindersOf, type TaskReminder } from "./reminders"
 
 type TaskEvent = Pick<EventHead, "startsOn" | "zone">
@@ -27,8 +26,6 @@ const heardValues = z.object({
   /** The times of the reminders that had gone out. */
   reminders: texts,
   formerRoomId: z.string().default(""),
-  /** Releases up to 0.6 stored these instead of the last two. */
-  marks: texts,
 })
 type HeardTask = z.output<typeof heardValues>
 
@@ -73,13 +70,11 @@ const isDoneBy = ({ ownerId, helperIds }: TaskState, id: string): boolean =>
 
 function isRaisedSince(heard: HeardTask, task: TaskState, { column }: TaskReminder): boolean {
   const at = task.announced[column]
-  return at !== null && !heard.reminders.list.includes(at) && !heard.marks.list.includes(reminderMarks(task)[column])
+  return at !== null && !heard.reminders.list.includes(at)
 }
 
-const isReopenedSince = (heard: HeardTask, { ownerId, announced: { formerRoomId } }: TaskState): boolean =>
-  formerRoomId !== null &&
-  formerRoomId !== heard.formerRoomId &&
-  !heard.marks.list.includes(`redo ${ownerId} ${formerRoomId}`)
+const isReopenedSince = (heard: HeardTask, { announced: { formerRoomId } }: TaskState): boolean =>
+  formerRoomId !== null && formerRoomId !== heard.formerRoomId
 
 /** Somebody may have finished a task whose first message is still waiting, and so have heard of no occasion. */
 function changeSinceFinish({ occasion }: HeardTask, own: TaskState | undefined, { zone }: TaskEvent): string[] {

@@ -104,6 +104,12 @@ const meetingFields = z.strictObject({
   observerIds: z.array(idInput).max(MOST_PEOPLE).optional().describe("Who sits in (列席)."),
   chairId: idInput.optional().describe("One of those who come. Without it the first of them chairs."),
   agenda: z.array(text(LONGEST_AGENDA_ITEM).min(1)).max(MOST_AGENDA_ITEMS).optional(),
+  assignsSeats: z
+    .boolean()
+    .optional()
+    .describe(
+      "Whether people get seats in its room. The default is that of the form: only government offices in China assign seats.",
+    ),
   note: text(2000).optional(),
   contactName: text(50).optional(),
   contactPhone: text(30).optional(),

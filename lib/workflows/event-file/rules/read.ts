@@ -16,8 +16,7 @@ import { NOUNS } from "@/lib/workflows/nouns/list"
 import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
 import { FILE_TABLES, type FileTables, TABLE_SCHEMAS, tablesSchema } from "../schema/tables"
 import { COMMAND_LIMITS } from "./bulk"
-import { withFreeSeating } from "./free-seating"
-import { withJoiningDetails } from "./joining-details"
+import { upgradeEventFile, withoutRetiredFields } from "./upgrade/upgrade"
 
 export const rowsIn = (tables: AnyRows, table: string): readonly AnyRow[] => tables[table] ?? []
 
@@ -80,11 +79,6 @@ function impossible(tables: FileTables): string | undefined {
   )[0]
 }
 
-function asNounsReadIt(file: EventFile, written: unknown): EventFile {
-  const own = NOUNS.map(({ fromFile }) => fromFile?.(file.tables as never, Object(written)))
-  return { ...file, tables: Object.assign({}, file.tables, ...own) }
-}
-
 /** From so many rows on, compiling the schema of a table takes less time than it saves. */
 const MANY_ROWS = 500
 const compiled = oncePer((schema: z.ZodType) => z.compile(schema))
@@ -124,7 +118,8 @@ export function parseEventFile(text: string, limits: JsonLimits = COMMAND_LIMITS
   if (!heading) return refuse({ code: "event_file_broken" })
   if (typeof heading.version === "number" && heading.version > FILE_VERSION)
     return refuse({ code: "event_file_newer", version: heading.version })
-  const read = inShape(json.value.value, heading.tables)
+  const tables = withoutRetiredFields(heading.tables)
+  const read = inShape({ ...Object(json.value.value), tables }, tables)
   if (!read.success) {
     const [issue] = read.error.issues
     return refuse({
@@ -139,7 +134,5 @@ export function parseEventFile(text: string, limits: JsonLimits = COMMAND_LIMITS
   const wrong = badCharacter ?? repeatedKey(read.data.tables) ?? impossible(read.data.tables)
   return wrong
     ? refuse({ code: "event_file_wrong", at: `tables.${wrong}` })
-    : accept(
-        asNounsReadIt(withJoiningDetails(withFreeSeating(read.data, heading.tables), heading.tables), heading.tables),
-      )
+    : accept(upgradeEventFile(read.data, Object(heading.tables)))
 }

@@ -16,7 +16,7 @@ const endAtFault = (_: unknown, context: z.RefinementCtx): void => {
 
 function listOf(name: string, table: Table): z.ZodType {
   const stored = Object.fromEntries(fileColumnsOf(table).map((column) => [column.name, column.schema]))
-  const row = z.strictObject({ ...stored, ...table.onlyInFile })
+  const row = z.strictObject(stored)
   if (name === "Event") return z.array(row).length(1)
   // Not row.superRefine, with which the published schema names every column apart from its table.
   return z.array(row.clone({ ...row.def, checks: [z.superRefine(endAtFault)] })).default([])

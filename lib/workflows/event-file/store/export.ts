@@ -11,7 +11,6 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
-import { NOUNS } from "@/lib/workflows/nouns/list"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { loadAllFindings } from "@/lib/workflows/readiness/queries/stream"
 import { withoutPersonalData } from "../rules/anonymous"
@@ -41,7 +40,7 @@ export async function eventFileOf(event: EventHead, personalData: boolean, now: 
     exportedAt: now.toISOString(),
     personalData,
     office: pick(office, ["ownDays", "severities"]),
-    tables: Object.assign({}, tables, ...NOUNS.map(({ toFile }) => toFile?.(tables as never))),
+    tables,
   }
 }
 

@@ -83,8 +83,7 @@ async function matchExisting(tx: Tx, actor: Actor, tables: FileTables) {
 /** Refuses rows that the database does not take: the same seat twice, a character that no text can hold. */
 async function insertTable(tx: Tx, table: string, rows: readonly object[]): Promise<Outcome<null>> {
   if (!rows[0]) return accept(null)
-  const { onlyInFile = {} } = FILE_TABLES.find(([name]) => name === table)?.[1] ?? {}
-  const columns = columnList(Object.keys(rows[0]).filter((name) => !(name in onlyInFile)))
+  const columns = columnList(Object.keys(rows[0]))
   try {
     await tx.$executeRawUnsafe(
       `INSERT INTO "${table}" (${columns}) SELECT ${columns} FROM json_populate_recordset(NULL::"${table}", $1::json)`,

@@ -31,6 +31,8 @@ import { loadPattern, nextNumberOf, nextTitleOf } from "./numbering"
 /** What the form begins with. `after`: the meeting whose customs it keeps. */
 export type FormStart = { form: MeetingForm; after: string; bookingId: string }
 
+export const usuallyAssignsSeats = (): boolean => isInChina() && officeProfile().organisation !== "other"
+
 const blankForm = (actor: UserActor): MeetingForm =>
   typedForm.parse({
     title: "",
@@ -39,7 +41,7 @@ const blankForm = (actor: UserActor): MeetingForm =>
     to: "11:00",
     endDay: "",
     contactName: actor.name.slice(0, 50),
-    assignsSeats: isInChina() && officeProfile().organisation !== "other",
+    assignsSeats: usuallyAssignsSeats(),
   })
 
 export function timesOf(from: Date, to: Date, zone: Zone): Pick<MeetingForm, "day" | "from" | "to" | "endDay"> {

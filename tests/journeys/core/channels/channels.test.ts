@@ -81,7 +81,7 @@ test("a change on the eve reaches its nine by three channels and otherwise only 
   await page.goto(`/events/${eventId}/change?what=time&meetingId=${meetingId}&day=2027-01-12&from=21:15`)
   await saveForReview(page)
   await submitReview(page)
-  await pressButton(await signedIn("shenhe", `/events/${eventId}/change/check`), /核对无误/)
+  await pressButton(await signedIn("shenhe", `/events/${eventId}/publish`), /核对无误/)
   await seeText(page, /已发布第 \d+ 版/)
   await page.goto(`/events/${eventId}/notices/deliveries`)
   await seeText(page, /短信 · 自.*起无法使用/)

@@ -125,7 +125,7 @@ test("one of the rostrum is away for the whole session: seven clicks, and every 
   await submitReview(page)
   await lookAt(page, "change-record")
 
-  const checker = await signedIn("shenhe", `/events/${eventId}/change/check`, { viewport: PHONE })
+  const checker = await signedIn("shenhe", `/events/${eventId}/publish`, { viewport: PHONE })
   await checker.getByRole("heading", { name: `${gone.name}：请假` }).waitFor()
   const promised = Number((await checker.getByText(/\d+ 人的安排有变，其余/).textContent())?.match(/\d+/)?.[0])
   await axe(checker)

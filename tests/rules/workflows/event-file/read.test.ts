@@ -7,11 +7,13 @@ import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { fileTables } from "@/lib/workflows/event-file/schema/tables"
 
 const text = readFileSync("tests/fixtures/frozen/event-1.json", "utf8")
+/** The file without the marks of its tasks, which become columns. */
+const stored = JSON.parse(text)
+for (const task of stored.tables.Task) delete task.told
 const times = (count: number, item: (at: number) => string): string =>
   Array.from({ length: count }, (_, at) => item(at)).join(",")
 
 test("a file of version 1 reads whole, with its signed letter", () => {
-  const stored = JSON.parse(text)
   expect(stored.tables.Letter[0].paper.tables).toHaveLength(4)
   expect(parseEventFile(text)).toMatchObject({ ok: true, value: stored })
 })
@@ -19,7 +21,7 @@ test("a file of version 1 reads whole, with its signed letter", () => {
 test("a file that was edited by hand reads with a number in quotes and a trailing comma", () => {
   const edited = text.replace(/"position": ?(\d+)/, '"position":"$1"').replace(/\}\s*$/, ",}")
   expect(edited).toMatch(/"position":"\d+"/)
-  expect(parseEventFile(edited)).toMatchObject({ ok: true, value: JSON.parse(text) })
+  expect(parseEventFile(edited)).toMatchObject({ ok: true, value: stored })
 })
 
 test.each([
@@ -38,7 +40,7 @@ test.each([
   ["without fields", {}],
   ["with a wrong id", { id: "x", name: "李龚" }],
 ])("of a thousand rows %s only the first is looked at", (_, row) => {
-  const tables = { ...JSON.parse(text).tables, Person: Array(1000).fill(row) }
+  const tables = { ...stored.tables, Person: Array(1000).fill(row) }
   const issues = fileTables.safeParse(tables, UNTIL_FIRST_FAULT).error?.issues ?? []
   expect(new Set(issues.map(({ path }) => path[1]))).toEqual(new Set([0]))
 })

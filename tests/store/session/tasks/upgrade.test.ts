@@ -22,7 +22,7 @@ const REMINDED = Date.parse("2027-01-06T09:00+08:00")
 const LATER = new Date("2027-01-08T10:00+08:00")
 const dueAt = "2027-01-05T09:00:00.000Z"
 
-/** An ordinary event whose tasks have the marks that release 0.6 wrote, and the upgrade of its database. */
+/** An ordinary event whose tasks have the marks that release 0.5 wrote, and the upgrade of its database. */
 async function upgraded() {
   const time = vi.spyOn(clock, "now").mockReturnValue(GIVEN)
   onTestFinished(() => time.mockRestore())
@@ -61,14 +61,15 @@ test("after the upgrade nobody is told or reminded again, nor asked to accept in
   expect(await takeTaskMails()).toEqual([])
 })
 
-test("an event file keeps the marks, and one that has only these gives what the upgrade gives", async () => {
-  const { eventId, actor, marks, lateId } = await upgraded()
+test("an event file that has only the marks gives what the upgrade gives", async () => {
+  const { eventId, actor, marks } = await upgraded()
   const exported = await exportEvent(actor, eventId, { personalData: true, packed: false }, LATER)
   const file = JSON.parse(String(exported?.bytes))
   const expected = accepted(parseEventFile(JSON.stringify(file))).tables
-  expect(file.tables.Task.find(({ id }) => id === lateId).told).toEqual(marks[lateId])
-  for (const task of file.tables.Task)
+  for (const task of file.tables.Task) {
     for (const name of [...ANNOUNCEMENT_COLUMNS, "startsAt", "needsAccepting"]) delete task[name]
+    task.told = marks[task.id] ?? {}
+  }
   for (const helper of file.tables.TaskHelper) delete helper.announcedAt
   const earlier = accepted(parseEventFile(JSON.stringify(file)))
   const inUtc = (rows: unknown): unknown =>
@@ -79,16 +80,21 @@ test("an event file keeps the marks, and one that has only these gives what the 
   expect(await takeTaskMails()).toEqual([])
 })
 
-test("a waiting message that holds marks says only what was raised after them", async () => {
+test("a waiting message that held marks says only what was raised after them", async () => {
   const { eventId, owner, marks, lateId } = await upgraded()
   const task = (await loadTaskStates(db(), eventId)).get(lateId)
-  const newsAfter = (list: string[]): unknown[] => {
+  const conversion = readFileSync("prisma/migrations/0145_unused_storage/migration.sql", "utf8")
+  const newsAfter = async (list: string[]) => {
     const values = { task: "订车", deadline: dueAt, role: "owner", occasion: task.occasion, marks: { list } }
-    const was = { key: lateId, at: 0, sentence: { key: "mail.task", values } }
+    const value = { key: lateId, at: 0, sentence: { key: "mail.task", values } }
+    const data = { participationId: owner.id, round: "r", part: "tasks", key: lateId, value, createdAt: GIVEN }
+    const { id } = await db().heardFact.create({ data })
+    await asOwner(conversion.slice(conversion.indexOf("-- What a waiting")))
+    const { value: was } = await db().heardFact.findUniqueOrThrow({ where: { id } })
     const event = { startsOn: "2027-01-12", zone: "Asia/Shanghai" }
     return taskNews(task, owner.id, was, event, LATER).map(({ sentence }) => sentence.values.first)
   }
   const all = Object.keys(marks[lateId])
-  expect(newsAfter(all)).toEqual([])
-  expect(newsAfter(all.filter((mark) => !mark.startsWith("overdue")))).toEqual([{ word: "remind.overdue" }])
+  expect(await newsAfter(all)).toEqual([])
+  expect(await newsAfter(all.filter((mark) => !mark.startsWith("overdue")))).toEqual([{ word: "remind.overdue" }])
 })

@@ -10,7 +10,6 @@ import { dayOf, stampOf } from "@/lib/kernel/zoned"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { wantsFirstOutput } from "@/lib/platform/first-output"
 import { route } from "@/lib/platform/route"
 
 /** The filtered records as a workbook, newest first, at most AUDIT_EXPORT of them. */
@@ -24,8 +23,6 @@ export const GET = route({ isForPrograms: true }, async (request: Request) => {
   const words = auditWords(locale)
   const change = (difference: Difference): string =>
     `${difference.field}${colonOf(locale)}${difference.before} → ${difference.after}`
-  // Scripts for the first release count the columns without it.
-  const withAddress = !wantsFirstOutput()
   const book = await aside(
     "writeWorkbook",
     [
@@ -34,7 +31,7 @@ export const GET = route({ isForPrograms: true }, async (request: Request) => {
         columns: [
           { header: t("column.at"), width: 18 },
           { header: t("column.who"), width: 12 },
-          ...(withAddress ? [{ header: t("column.address"), width: 16 }] : []),
+          { header: t("column.address"), width: 16 },
           { header: t("column.what"), width: 18 },
           { header: t("column.subject"), width: 28 },
           { header: t("filter.event"), width: 24 },
@@ -43,7 +40,7 @@ export const GET = route({ isForPrograms: true }, async (request: Request) => {
         rows: page.lines.map((line) => [
           stampOf(new Date(line.at), officeZone()),
           words.actor(line.actorName),
-          ...(withAddress ? [line.address] : []),
+          line.address,
           words.action(line.action),
           line.subjectTitle,
           line.eventTitle,

@@ -5,7 +5,7 @@ import { editJoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { readInput } from "@/lib/platform/input"
 import { type SmallMeeting, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
-import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
+import { formOfMeeting, usuallyAssignsSeats } from "@/lib/workflows/small-meetings/queries/start"
 import { correctInput, holdInput } from "@/lib/workflows/small-meetings/schema"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
 import { callOffMeeting } from "@/lib/workflows/small-meetings/store/call-off"
@@ -58,8 +58,7 @@ async function correct(
     ...editJoinDetails(form, change),
     ...(from && to ? formTimes(from, to, found.event.zone) : {}),
     roomId: change.roomId === undefined ? form.roomId : (change.roomId ?? ""),
-    // A room that the API gives to an online meeting comes with seats, as it does for a new one.
-    assignsSeats: form.assignsSeats || form.roomId === "",
+    assignsSeats: change.assignsSeats ?? (form.roomId === "" ? usuallyAssignsSeats() : form.assignsSeats),
     meetingId,
     personIds: who.personIds,
     parts: who.parts,
@@ -90,7 +89,7 @@ export const meetingOperations: readonly Operation[] = [
     {
       summary: "Hold a small meeting",
       description:
-        "Takes the room if it has one, seats the people there and makes the key tasks. Nobody is told, and there are no seats or attendance to read, " +
+        "Takes the room if it has one, seats the people there if `assignsSeats`, and makes the key tasks. Nobody is told, and there are no seats or attendance to read, " +
         "until `POST /meetings/{id}/notices`.",
     },
     newMeeting,
@@ -101,6 +100,7 @@ export const meetingOperations: readonly Operation[] = [
       const input = readInput(holdInput, {
         ...fields,
         roomId: fields.roomId ?? "",
+        assignsSeats: fields.assignsSeats ?? usuallyAssignsSeats(),
         ...times,
         ...who,
         asListed: !fields.bodyId,

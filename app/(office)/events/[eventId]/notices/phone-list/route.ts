@@ -9,7 +9,6 @@ import { receiptsFor } from "@/lib/core/notices/queries/receipts"
 import { disposition } from "@/lib/kernel/download-name"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
-import { wantsFirstOutput } from "@/lib/platform/first-output"
 import { route } from "@/lib/platform/route"
 
 const query = z.object({ notice: z.string().max(64).nullable().catch(null) })
@@ -28,7 +27,7 @@ export const GET = route(
     if (!maySeePersonalData(actor, access.membership)) return new Response(null, { status: 403 })
     const t = await getTranslations("notices")
     const group = isOfCongress(access.event) ? "delegation" : "group"
-    const assembly = wantsFirstOutput() ? "congress" : assemblyOf(access.event)
+    const assembly = assemblyOf(access.event)
     const columns = (["name", group, "duty", "phone", "open", "notice"] as const).map((key) => ({
       header: t(`list.${key}`, { assembly }),
       width: key === "notice" ? 40 : 16,

@@ -10,7 +10,6 @@ import { rosterView } from "@/lib/core/people/schema/roster-view"
 import { disposition } from "@/lib/kernel/download-name"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
-import { wantsFirstOutput } from "@/lib/platform/first-output"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
 
@@ -26,11 +25,11 @@ export const GET = route(
     const t = await getTranslations("people")
     const people = inView(roster.rows, view)
     const title = `${roster.event.shortTitle}${t("exportFile")}`
-    const assembly = wantsFirstOutput() ? "congress" : assemblyOf(roster.event)
+    const assembly = assemblyOf(roster.event)
     const sheet = rosterSheet(people, roster.maySeePersonal, t, {
       assembly,
       inUse: columnsInUse(roster.rows),
-      added: wantsFirstOutput() ? [] : roster.added,
+      added: roster.added,
       chosen: view.columns === "" ? undefined : ["name", ...view.columns.split(",")],
     })
     const bytes = await aside("writeWorkbook", [sheet], {

@@ -1,19 +1,21 @@
-import type { TaskRecord } from "../schema"
-import { type Announcement, announcement, NOTHING_ANNOUNCED } from "../schema/announcement"
-import { announcedOccasion, occasionColumns } from "./occasion"
+import { z } from "zod"
+import type { AnyRows } from "@/lib/kernel/tables/table"
+import { occasionColumns } from "@/lib/session/tasks/rules/occasion"
+import type { TaskRecord } from "@/lib/session/tasks/schema"
+import { type Announcement, announcement, NOTHING_ANNOUNCED } from "@/lib/session/tasks/schema/announcement"
+import type { EventFile } from "../../schema/file"
 
-// Releases up to 0.6 kept an announcement as marks: words separated by spaces, each with a time in milliseconds. Event files and
-// waiting messages still hold them.
+// Releases up to 0.5 kept an announcement as marks: words separated by spaces, each with a time in milliseconds.
 
-type Marks = Readonly<Record<string, number>>
+const writtenMarks = z.record(z.string(), z.number()).catch({})
+type Marks = z.output<typeof writtenMarks>
 type Task = Pick<TaskRecord, "ownerId" | "leaderId" | "assignedAt" | "dueAt">
-type Helper = { readonly participationId: string; readonly announcedAt: string | null }
 
 const instantOf = (time: number | string | undefined): string | null =>
   announcement.shape.announcedAt.safeParse(new Date(time ?? Number.NaN).toJSON()).data ?? null
 
 /** The mark for each column that holds the time of a reminder. */
-export function reminderMarks({ ownerId, leaderId, assignedAt, dueAt }: Task) {
+function reminderMarks({ ownerId, leaderId, assignedAt, dueAt }: Task) {
   const given = `${ownerId} ${assignedAt}`
   return {
     dueSoonRemindedAt: `soon ${given} ${dueAt}`,
@@ -24,11 +26,8 @@ export function reminderMarks({ ownerId, leaderId, assignedAt, dueAt }: Task) {
   }
 }
 
-export const readHelperMark = (participationId: string, marks: Marks): string | null =>
-  instantOf(marks[`with ${participationId}`])
-
 /** What the marks say of the task's present owner. Marks that cannot be read say nothing. */
-export function readMarks(task: Task, marks: Marks): Announcement {
+function readMarks(task: Task, marks: Marks): Announcement {
   const { ownerId, assignedAt, leaderId } = task
   const latest = (prefix: string): { rest: string; at: string | null } | undefined => {
     const [found] = Object.entries(marks)
@@ -61,17 +60,23 @@ export function readMarks(task: Task, marks: Marks): Announcement {
   return read.data ?? NOTHING_ANNOUNCED
 }
 
-export function writeMarks(announced: Announcement, helpers: readonly Helper[]): Marks {
-  const { announcedToId: ownerId, announcedAssignedAt: assignedAt, announcedDueAt: dueAt, announcedAt } = announced
-  const reminders = reminderMarks({ ownerId, assignedAt, dueAt, leaderId: announced.escalatedToId })
-  const occasion = announcedOccasion(announced)
-  const marks: (readonly [string, string | null])[] = [
-    [`due ${ownerId} ${assignedAt} ${announced.announcedCalledOff ? "off" : dueAt}`, announcedAt],
-    [`for ${ownerId} ${occasion}`, occasion && (announcedAt ?? assignedAt)],
-    [`redo ${ownerId} ${announced.formerRoomId}`, announced.formerDoneAt],
-    [`moved ${ownerId} `, announced.movedAfterFinishAt],
-    ...Object.entries(reminders).map(([name, mark]) => [mark, announced[name as keyof typeof reminders]] as const),
-    ...helpers.map((helper) => [`with ${helper.participationId}`, helper.announcedAt] as const),
-  ]
-  return Object.fromEntries(marks.filter(([, at]) => at).map(([mark, at]) => [mark, Date.parse(`${at}`)]))
+/** Turns the marks in a task's `told` into its columns, as the database's upgrade does. */
+export function withAnnouncementColumns(file: EventFile, written: AnyRows): EventFile {
+  const { tables } = file
+  const marks = new Map(
+    tables.Task.flatMap(({ id }, at) => {
+      const row = written.Task?.[at] ?? {}
+      return "needsAccepting" in row ? [] : [[id, writtenMarks.parse(row.told)] as const]
+    }),
+  )
+  const needsAccepting = Object(tables.Event[0]?.settings).eventType !== "ordinary"
+  const Task = tables.Task.map((task) => {
+    const own = marks.get(task.id)
+    return own ? { ...task, ...readMarks(task, own), needsAccepting } : task
+  })
+  const TaskHelper = tables.TaskHelper.map((helper) => ({
+    ...helper,
+    announcedAt: helper.announcedAt ?? instantOf(marks.get(helper.taskId)?.[`with ${helper.participationId}`]),
+  }))
+  return { ...file, tables: { ...tables, Task, TaskHelper } }
 }

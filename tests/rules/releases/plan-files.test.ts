@@ -20,24 +20,26 @@ it.each(RELEASES)("the seating plan file of %s is read whole", (release) => {
   expect(changesIn({ ...stored, meeting: { ...stored.meeting, kind: "PLENARY" } }, read)).toEqual([])
 })
 
-it.each([
-  ["", { a: "blocksSaving", b: "blocksPublishing", c: "warning", d: "hidden", e: "blocksGate" }],
-  ["1", { a: "refuse", b: "block", c: "warn", d: "ignore", e: "warn" }],
-])(
-  "a file may name severities in the earlier way, and HUIWU_OUTPUT_VERSION=%s says how they are written",
-  async (version, written) => {
-    vi.stubEnv("HUIWU_OUTPUT_VERSION", version)
-    const rules = path.join(folder, "rules.json")
-    const severities = { a: "refuse", b: "block", c: "warn", d: "ignore", e: "blocksGate" }
-    writeFileSync(rules, JSON.stringify({ customs: { severities } }))
-    const files = ["--hall", path.join(INPUTS, "hall.json"), "--roster", path.join(INPUTS, "roster.csv")]
-    const { out } = await commandOf(main)("seat", ...files, "--rules", rules, "--json")
-    expect(JSON.parse(out).customs.severities).toEqual(written)
-  },
-)
+it("a plan file of the first release keeps its severities under today's names", () => {
+  const stored = JSON.parse(readFileSync(fileOf("e991d55", "plan.json"), "utf8"))
+  stored.customs.severities = { a: "refuse", b: "block", c: "warn", d: "ignore", e: "blocksGate" }
+  const file = path.join(folder, "plan.json")
+  writeFileSync(file, JSON.stringify(stored))
+  expect(readPlanFile(file, "zh-CN").customs.severities).toEqual({
+    a: "blocksSaving",
+    b: "blocksPublishing",
+    c: "warning",
+    d: "hidden",
+    e: "blocksGate",
+  })
+})
 
-it("an unknown version is refused in words", async () => {
-  vi.stubEnv("HUIWU_OUTPUT_VERSION", "3")
+it.each(["1", "2"])("HUIWU_OUTPUT_VERSION=%s is refused by name", async (version) => {
+  vi.stubEnv("HUIWU_OUTPUT_VERSION", version)
   const refused = await commandOf(main)("conflicts", path.join(INPUTS, "clashes.csv"), "--json")
-  expect(refused).toMatchObject({ code: 1, out: "", err: expect.stringContaining("must be 1 or 2") })
+  expect(refused).toMatchObject({
+    code: 2,
+    out: "",
+    err: expect.stringContaining("HUIWU_OUTPUT_VERSION no longer exists"),
+  })
 })

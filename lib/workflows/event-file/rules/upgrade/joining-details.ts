@@ -1,10 +1,10 @@
 import { collectMovedDetails, type MovedDetails, withMovedDetails } from "@/lib/kernel/joining/upgrade"
-import type { EventFile } from "../schema/file"
+import type { AnyRows } from "@/lib/kernel/tables/table"
+import type { EventFile } from "../../schema/file"
 
 /** Files of releases up to 0.6 have passcodes in remarks. They get what the database's upgrade gives. */
-export function withJoiningDetails(file: EventFile, writtenTables: unknown): EventFile {
-  const written: readonly object[] = Object(writtenTables).Meeting ?? []
-  if (written.some((meeting) => "joinPasscode" in meeting)) return file
+export function withJoiningDetails(file: EventFile, written: AnyRows): EventFile {
+  if (written.Meeting?.some((meeting) => "joinPasscode" in meeting)) return file
   const { Meeting, PlanVersion, Itinerary, NoticeRecipient } = file.tables
   const moved: MovedDetails = new Map()
   collectMovedDetails([Meeting, PlanVersion.map(({ snapshot }) => Object(snapshot).meetings)], moved)

@@ -1,0 +1,31 @@
+// The one place where an event file of an earlier release becomes a file of today. Each step gives what the database's migration
+// gives, and recognises an earlier file by the fields that it lacks.
+
+import type { AnyRows } from "@/lib/kernel/tables/table"
+import type { EventFile } from "../../schema/file"
+import { withFreeSeating } from "./free-seating"
+import { withJoiningDetails } from "./joining-details"
+import { withAnnouncementColumns } from "./task-marks"
+
+/** By table, the fields that earlier releases wrote and today's schema refuses. */
+const RETIRED: Readonly<Record<string, readonly string[]>> = { Task: ["told"] }
+
+/** `written`: the rows as the file has them, with their retired fields and without defaults. */
+type Step = (file: EventFile, written: AnyRows) => EventFile
+const STEPS: readonly Step[] = [withFreeSeating, withJoiningDetails, withAnnouncementColumns]
+
+/** The tables of a file that is yet to be validated, without their retired fields. */
+export function withoutRetiredFields(tables: unknown): unknown {
+  const stripped = Object.entries(RETIRED).flatMap(([name, fields]) => {
+    const rows: unknown = Object(tables)[name]
+    const strip = (row: unknown): unknown =>
+      fields.some((field) => field in Object(row))
+        ? Object.fromEntries(Object.entries(Object(row)).filter(([field]) => !fields.includes(field)))
+        : row
+    return Array.isArray(rows) ? [[name, rows.map(strip)]] : []
+  })
+  return stripped.length > 0 ? { ...Object(tables), ...Object.fromEntries(stripped) } : tables
+}
+
+/** Completes a validated file. */
+export const upgradeEventFile: Step = (file, written) => STEPS.reduce((upgraded, step) => step(upgraded, written), file)
