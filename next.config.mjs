@@ -26,6 +26,7 @@ const config = {
     "nodemailer",
     "openid-client",
     "pg",
+    "prom-client",
     "tinypool",
     "undici",
   ],

@@ -1,3 +1,4 @@
+import ipaddr from "ipaddr.js"
 import { accept, type Outcome, refuse } from "./outcome"
 
 // Which addresses the server may call for a user. The office's own network and this machine are allowed, because that is where
@@ -13,33 +14,29 @@ const METADATA_NAMES = [
   "instance-data",
   "instance-data.ec2.internal",
 ]
-/** Alibaba Cloud, Volcano Engine, Oracle Cloud and Azure. The others use link-local addresses. */
-const METADATA_IPV4 = ["100.100.100.200", "100.96.0.96", "192.0.0.192", "168.63.129.16"]
+const ranges = (...written: string[]): [ipaddr.IPv4 | ipaddr.IPv6, number][] =>
+  written.map((range) => ipaddr.parseCIDR(range))
 
-/** Also refuses "this network", multicast and broadcast, where nobody listens. */
-function isRefusedIpv4(bytes: readonly number[]): boolean {
-  const [first = 0, second] = bytes
-  return first === 0 || first >= 224 || (first === 169 && second === 254) || METADATA_IPV4.includes(bytes.join("."))
+const RANGES = {
+  refused: ranges(
+    // Link-local, where most clouds have their metadata.
+    ...["169.254.0.0/16", "fe80::/10"],
+    // Alibaba Cloud, Volcano Engine, Oracle Cloud, Azure, AWS and Google Cloud.
+    ...["100.100.100.200/32", "100.96.0.96/32", "192.0.0.192/32", "168.63.129.16/32", "fd00:ec2::/32", "fd20:ce::/32"],
+    // "This network", multicast and broadcast, where nobody listens.
+    ...["0.0.0.0/8", "224.0.0.0/3", "ff00::/8"],
+  ),
+  loopback: ranges("::1/128"),
+  // Mapped, compatible, translated and NAT64 addresses.
+  endsInIpv4: ranges("::/64", "64:ff9b::/32"),
+  sixToFour: ranges("2002::/16"),
 }
 
-/** The eight groups of an IPv6 address as a URL writes it. */
-function groupsOf(address: string): number[] {
-  const [head = [], tail = []] = address.split("::").map((part) => part.split(":").filter(Boolean))
-  const zeros = Array.from({ length: 8 - head.length - tail.length }, () => "0")
-  return [...head, ...zeros, ...tail].map((group) => Number.parseInt(group, 16))
-}
-
-function isRefusedIpv6(address: string): boolean {
-  if (address === "::1") return false
-  const groups = groupsOf(address)
-  const [first = 0, second = 0] = groups
-  const ipv4At = (at: number): number[] => groups.slice(at, at + 2).flatMap((group) => [group >> 8, group & 255])
-  // Mapped, compatible, translated and NAT64 addresses end in an IPv4 address; 6to4 has one after its prefix.
-  if (groups.slice(0, 4).every((group) => group === 0) || (first === 0x64 && second === 0xff9b))
-    return isRefusedIpv4(ipv4At(6))
-  if (first === 0x2002) return isRefusedIpv4(ipv4At(1))
-  const isMetadata = (first === 0xfd00 && second === 0xec2) || (first === 0xfd20 && second === 0xce)
-  return isMetadata || (first & 0xffc0) === 0xfe80 || first >= 0xff00
+function isRefusedAddress(address: ipaddr.IPv4 | ipaddr.IPv6): boolean {
+  const range = ipaddr.subnetMatch(address, RANGES, "other")
+  const ipv4At = (at: number): boolean =>
+    isRefusedAddress(ipaddr.fromByteArray(address.toByteArray().slice(at, at + 4)))
+  return range === "endsInIpv4" ? ipv4At(12) : range === "sixToFour" ? ipv4At(2) : range === "refused"
 }
 
 const parsed = (text: string): URL | null => {
@@ -56,8 +53,8 @@ function isRefusedHost(host: string): boolean {
   // A URL has one spelling for each address: decimal, octal, hexadecimal and full-width digits all become four numbers.
   const name = parsed(`http://${bare.includes(":") ? `[${bare}]` : bare}`)?.hostname.replace(/\.$/, "")
   if (!name) return true
-  if (name.startsWith("[")) return isRefusedIpv6(name.slice(1, -1))
-  return /^[\d.]+$/.test(name) ? isRefusedIpv4(name.split(".").map(Number)) : METADATA_NAMES.includes(name)
+  const address = name.replace(/^\[|\]$/g, "")
+  return ipaddr.isValid(address) ? isRefusedAddress(ipaddr.parse(address)) : METADATA_NAMES.includes(name)
 }
 
 /** Whether a name that resolves to these addresses must not be called. One refused address is enough. */

@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache"
 import { isSame } from "./same"
 
 /** Tests that give a running server another database raise this number. Whatever was kept before is then forgotten. */
@@ -5,26 +6,21 @@ const shared = globalThis as typeof globalThis & { huiwuDatabaseSwaps?: number }
 
 /** A map that keeps the `size` entries used last. Whatever a process keeps of the database is kept in one of these. */
 export class Recent<V> {
-  readonly #entries = new Map<string, V>()
+  readonly #entries: LRUCache<string, NonNullable<V>>
   #swaps = shared.huiwuDatabaseSwaps
 
-  constructor(private readonly size: number) {}
+  constructor(size: number) {
+    // With `max` the library would allocate all its entries at once.
+    this.#entries = new LRUCache({ maxSize: size, sizeCalculation: () => 1 })
+  }
 
   get(key: string): V | undefined {
-    this.#forgetOtherDatabase()
-    const value = this.#entries.get(key)
-    return value === undefined ? undefined : this.set(key, value)
+    return this.#ofThisDatabase().get(key)
   }
 
   /** Returns the value, so that `get(key) ?? set(key, make())` makes it once. */
   set(key: string, value: V): V {
-    this.#forgetOtherDatabase()
-    this.#entries.delete(key)
-    this.#entries.set(key, value)
-    if (this.#entries.size > this.size) {
-      const [oldest = ""] = this.#entries.keys()
-      this.#entries.delete(oldest)
-    }
+    this.#ofThisDatabase().set(key, value as NonNullable<V>)
     return value
   }
 
@@ -32,9 +28,10 @@ export class Recent<V> {
     this.#entries.delete(key)
   }
 
-  #forgetOtherDatabase(): void {
+  #ofThisDatabase(): LRUCache<string, NonNullable<V>> {
     if (this.#swaps !== shared.huiwuDatabaseSwaps) this.#entries.clear()
     this.#swaps = shared.huiwuDatabaseSwaps
+    return this.#entries
   }
 }
 

@@ -1,35 +1,42 @@
 import { timingSafeEqual } from "node:crypto"
 import type { RequestListener } from "node:http"
 import { monitorEventLoopDelay, performance } from "node:perf_hooks"
+import type { Histogram } from "prom-client"
 import { asideTasks } from "./aside"
 import { poolLoad } from "./db"
 import { health } from "./health"
 
-/** Upper limits of the classes in which answers are counted (seconds). */
-const LIMITS = [0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
-
-type Count = { seconds: number; readonly classes: number[] }
-type Counters = { readonly answers: Map<string, Count>; readonly delay: ReturnType<typeof monitorEventLoopDelay> }
+type Counters = {
+  readonly answers: Promise<Histogram<"status">>
+  readonly delay: ReturnType<typeof monitorEventLoopDelay>
+}
 /** Of this process, also when this module is loaded twice. */
 const shared = globalThis as typeof globalThis & { huiwuCounters?: Counters }
 
-/** The hook that counts every answer of the web server. */
+async function newHistogram(): Promise<Histogram<"status">> {
+  const { Histogram } = await import("prom-client")
+  return new Histogram({
+    name: "huiwu_http_request_duration_seconds",
+    help: "Time taken to answer a request",
+    labelNames: ["status"],
+    buckets: [0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10],
+    registers: [],
+  })
+}
+
+/** The hook that counts every answer of the web server. Without HUIWU_METRICS_TOKEN nobody can ask, so nothing is loaded or counted. */
 export function countAnswers(): RequestListener {
+  if (!process.env.HUIWU_METRICS_TOKEN) return () => undefined
   const delay = monitorEventLoopDelay({ resolution: 20 })
   delay.enable()
-  const answers = new Map<string, Count>()
+  const answers = newHistogram()
   shared.huiwuCounters = { answers, delay }
   return (_request, response) => {
     const began = performance.now()
-    response.once("close", () => {
-      const kind = `${Math.floor(response.statusCode / 100)}xx`
-      const count = answers.get(kind) ?? { seconds: 0, classes: Array<number>(LIMITS.length + 1).fill(0) }
-      answers.set(kind, count)
+    response.once("close", async () => {
       const seconds = (performance.now() - began) / 1000
-      const place = LIMITS.findIndex((limit) => seconds <= limit)
-      const index = place < 0 ? LIMITS.length : place
-      count.seconds += seconds
-      count.classes[index] = (count.classes[index] ?? 0) + 1
+      const histogram = await answers
+      histogram.observe({ status: `${Math.floor(response.statusCode / 100)}xx` }, seconds)
     })
   }
 }
@@ -42,22 +49,9 @@ export function watcherAsks(request: Request): boolean {
   return Boolean(token) && given.length === wanted.length && timingSafeEqual(given, wanted)
 }
 
-function answerLines({ answers }: Counters): string[] {
-  const name = "huiwu_http_request_duration_seconds"
-  const lines = [`# TYPE ${name} histogram`, `# UNIT ${name} seconds`]
-  for (const [status, { seconds, classes }] of answers) {
-    let sum = 0
-    for (const [index, count] of classes.entries()) {
-      sum += count
-      lines.push(`${name}_bucket{status="${status}",le="${LIMITS[index] ?? "+Inf"}"} ${sum}`)
-    }
-    lines.push(`${name}_count{status="${status}"} ${sum}`, `${name}_sum{status="${status}"} ${seconds}`)
-  }
-  return lines
-}
-
 /** Everything in the OpenMetrics text format. The longest delay of the event loop is the one since it was last asked. */
 export async function metricsText(): Promise<string> {
+  const { Gauge, Registry } = await import("prom-client")
   const counters = shared.huiwuCounters
   const { status, figures } = await health()
   const pool = poolLoad()
@@ -79,9 +73,11 @@ export async function metricsText(): Promise<string> {
     clock_ahead_seconds: figures?.clockSeconds,
   }
   counters?.delay.reset()
-  const lines = counters ? answerLines(counters) : []
+  const registry = new Registry<typeof Registry.OPENMETRICS_CONTENT_TYPE>()
+  registry.setContentType(Registry.OPENMETRICS_CONTENT_TYPE)
+  if (counters) registry.registerMetric(await counters.answers)
   for (const [name, value] of Object.entries(gauges))
     if (typeof value === "number" && Number.isFinite(value))
-      lines.push(`# TYPE huiwu_${name} gauge`, `huiwu_${name} ${value}`)
-  return `${[...lines, "# EOF"].join("\n")}\n`
+      new Gauge({ name: `huiwu_${name}`, help: name.replaceAll("_", " "), registers: [registry] }).set(value)
+  return registry.metrics()
 }

@@ -73,7 +73,7 @@ export function parseJson(
   const text = read.value
   const { over, keys } = measureJson(text, limits)
   if (over) return refuse(tooBulky(over, limits))
-  const lines = { lineAt: (path: JsonPath) => lineAt(text, path, limits.depth) }
+  const lines = { lineAt: (path: JsonPath) => lineAt(text, path) }
   const plain = parsedPlainly(text, keys)
   if (plain) return accept({ ...plain, ...lines, notes: [] })
   try {

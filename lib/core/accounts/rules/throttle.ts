@@ -1,3 +1,5 @@
+import ipaddr from "ipaddr.js"
+
 /** So long counts last, and so long an attempt waits after too many. */
 export const WINDOW_MINUTES = 15
 
@@ -30,16 +32,9 @@ export const waitsUntil = (now: Date): Date => new Date(now.getTime() + WINDOW_M
 
 /** Who shares an address: an IPv4 address itself, or the /64 of an IPv6 address, which belongs to one customer. */
 export function networkOf(address: string | null): string {
-  if (address === null || !address.includes(":")) return address ?? "unknown"
-  const [head = "", tail] = address.toLowerCase().split("%")[0]?.split("::") ?? []
-  const groups = head === "" ? [] : head.split(":")
-  const after = tail ? tail.split(":").length : 0
-  const zeros = tail === undefined ? 0 : 8 - groups.length - after
-  const all = [...groups, ...Array<string>(Math.max(0, zeros)).fill("0"), ...(tail ? tail.split(":") : [])]
-  return `${all
-    .slice(0, 4)
-    .map((group) => group.replace(/^0+(?=.)/, ""))
-    .join(":")}::/64`
+  if (address === null || !ipaddr.IPv6.isValid(address)) return address ?? "unknown"
+  const network = ipaddr.IPv6.parse(address).parts.slice(0, 4)
+  return `${network.map((group) => group.toString(16)).join(":")}::/64`
 }
 
 /** Failures of one kind are recorded one by one up to so many in a window, then only at 10, 100, 1000 …, with their number. */

@@ -8,7 +8,7 @@ import { seal, unseal } from "@/lib/platform/sealed"
 import { derivedKey } from "@/lib/platform/secret"
 import { realTime } from "@/lib/platform/session-token"
 import type { Visitor } from "@/lib/platform/visitor"
-import { base32, enrolAddress, plainRecoveryCode, stepOf } from "../rules/one-time-codes"
+import { enrolment, plainRecoveryCode, stepOf } from "../rules/one-time-codes"
 import { type AccountRefusal, changeAccount } from "./account-rows"
 import { countAttempt, forgive } from "./attempts"
 import { firstPassword } from "./first-password"
@@ -28,9 +28,9 @@ export type Enrolment = { readonly picture: string; readonly secret: string }
 /** What an authenticator app needs: the QR code as SVG, and the secret as text. */
 export async function secondFactorOffer(holder: Holder, issuer: string): Promise<Enrolment> {
   const secret = offered(holder)
-  const address = enrolAddress(secret, issuer, holder.loginName)
+  const { address, key } = enrolment(secret, issuer, holder.loginName)
   const picture = await QRCode.toString(address, { type: "svg", margin: 1, errorCorrectionLevel: "M" })
-  return { picture, secret: (base32(secret).match(/.{1,4}/g) ?? []).join(" ") }
+  return { picture, secret: (key.match(/.{1,4}/g) ?? []).join(" ") }
 }
 
 const hashOf = (code: string): string =>

@@ -1,6 +1,6 @@
+import { Secret, TOTP } from "otpauth"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
-import { codeAt, stepAt } from "@/lib/core/accounts/rules/one-time-codes"
 import { rows } from "@/tests/journeys/steps/database"
 import { fillSignIn, fitsWidth, passwordOf, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
@@ -15,7 +15,8 @@ async function appOf(page: Page): Promise<(steps: number) => string> {
   const text = ((await page.locator(".font-mono").first().textContent()) ?? "").replace(/\s/g, "")
   const bits = [...text].map((letter) => ALPHABET.indexOf(letter).toString(2).padStart(5, "0")).join("")
   const secret = Buffer.from((bits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)))
-  return (steps) => codeAt(secret, stepAt(new Date()) + steps)
+  return (steps) =>
+    TOTP.generate({ secret: Secret.fromHex(secret.toString("hex")), timestamp: Date.now() + steps * 30_000 })
 }
 
 test("an administrator must set up codes when the office asks for them, and signs in with one", async () => {

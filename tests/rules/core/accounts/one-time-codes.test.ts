@@ -1,45 +1,28 @@
 import { describe, expect, it } from "vitest"
-import {
-  base32,
-  codeAt,
-  enrolAddress,
-  plainRecoveryCode,
-  stepAt,
-  stepOf,
-} from "@/lib/core/accounts/rules/one-time-codes"
+import { enrolment, plainRecoveryCode, stepOf } from "@/lib/core/accounts/rules/one-time-codes"
 
+// The secret, a time and its code from RFC 6238, appendix B.
 const SECRET = Buffer.from("12345678901234567890")
+const SECONDS = 1_234_567_890
+const STEP = SECONDS / 30
 
 describe("codes of an authenticator app", () => {
-  // The last six digits of the table in RFC 6238, appendix B.
-  it.each([
-    [59, "287082"],
-    [1_111_111_109, "081804"],
-    [1_111_111_111, "050471"],
-    [1_234_567_890, "005924"],
-    [2_000_000_000, "279037"],
-    [20_000_000_000, "353130"],
-  ])("at %i s: %s", (seconds, code) => {
-    expect(codeAt(SECRET, stepAt(new Date(seconds * 1000)))).toBe(code)
+  it("hold half a minute longer and before", () => {
+    const after = (seconds: number) => stepOf("005924", SECRET, new Date((SECONDS + seconds) * 1000))
+    expect([-60, -30, 0, 30, 60].map(after)).toEqual([null, STEP, STEP, STEP, null])
   })
 
-  it("hold half a minute longer and before, however they are typed", () => {
-    const now = new Date(1_234_567_890_000)
-    const step = stepAt(now)
-    const typed = (offset: number) => stepOf(codeAt(SECRET, step + offset), SECRET, now)
-    expect([-2, -1, 0, 1, 2].map(typed)).toEqual([null, step - 1, step, step + 1, null])
-    expect(stepOf(" 005 924", SECRET, now)).toBe(step)
-    expect(stepOf("００５９２４", SECRET, now)).toBe(step)
-    expect(stepOf("", SECRET, now)).toBeNull()
-  })
+  it.each([
+    [" 005 924", STEP],
+    ["００５９２４", STEP],
+    ["", null],
+    ["零零五九二四", null],
+  ])("%j is step %s", (typed, step) => expect(stepOf(typed, SECRET, new Date(SECONDS * 1000))).toBe(step))
 
   it("come from a secret the app reads", () => {
-    expect(base32(SECRET)).toBe("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ")
-    expect(base32(Buffer.from("foob"))).toBe("MZXW6YQ")
-    const address = new URL(enrolAddress(SECRET, "会务", "zhou@x"))
-    expect(address.protocol).toBe("otpauth:")
-    expect(decodeURIComponent(address.pathname)).toContain("会务:zhou@x")
-    expect(address.searchParams.get("issuer")).toBe("会务")
+    const { address, key } = enrolment(SECRET, "会务", "zhou@x")
+    expect(key).toBe("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ")
+    expect(decodeURIComponent(address)).toContain(`otpauth://totp/会务:zhou@x?issuer=会务&secret=${key}`)
   })
 
   it("may be replaced by a recovery code in any writing", () => {

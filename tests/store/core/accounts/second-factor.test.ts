@@ -1,5 +1,5 @@
+import { Secret, TOTP } from "otpauth"
 import { beforeEach, describe, expect, it } from "vitest"
-import { codeAt, stepAt } from "@/lib/core/accounts/rules/one-time-codes"
 import {
   disableSecondFactor,
   enableSecondFactor,
@@ -26,7 +26,7 @@ async function shown(holder: Holder, steps = 0): Promise<string> {
   const text = (await secondFactorOffer(holder, "会务")).secret.replaceAll(" ", "")
   const bits = [...text].map((letter) => ALPHABET.indexOf(letter).toString(2).padStart(5, "0")).join("")
   const secret = Buffer.from((bits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)))
-  return codeAt(secret, stepAt(new Date()) + steps)
+  return TOTP.generate({ secret: Secret.fromHex(secret.toString("hex")), timestamp: Date.now() + steps * 30_000 })
 }
 
 async function withFactor(): Promise<{ actor: UserActor; holder: Holder; recoveryCodes: string[]; used: string }> {
