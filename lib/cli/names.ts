@@ -15,6 +15,7 @@ import { sayInputError } from "./input-error"
 const asked = z.object({
   rule: orderRule.default("name"),
   tie: tieRule.default("structure"),
+  encoding: z.string().optional(),
   explain: z.boolean().default(false),
   lang: z.enum(LOCALES).default(DEFAULT_LOCALE),
   strokes: z.array(z.string().regex(/^.=[1-5]{1,64}$/u)).default([]),
@@ -31,6 +32,7 @@ function read(argv: string[]): { value: Options } | { problem: string } {
       options: {
         rule: { type: "string" },
         tie: { type: "string" },
+        encoding: { type: "string" },
         explain: { type: "boolean" },
         lang: { type: "string" },
         strokes: { type: "string", multiple: true },
@@ -93,10 +95,10 @@ function why({ lang, names }: Options, order: OrderOptions): number {
   return unknown.length > 0 ? 1 : 0
 }
 
-async function sort({ explain, lang }: Options, order: OrderOptions): Promise<number> {
+async function sort({ encoding, explain, lang }: Options, order: OrderOptions): Promise<number> {
   const { overrides } = order
   const t = translator(lang)
-  const lines = (await nameLines(process.stdin)).map((line) => ({ line, name: splitAnnotation(line).name }))
+  const lines = (await nameLines(process.stdin, encoding)).map((line) => ({ line, name: splitAnnotation(line).name }))
   const unknown = unknownCharacters(
     lines.map(({ name }) => name),
     overrides,

@@ -8,8 +8,8 @@ import { InputError, inputSentence } from "./input-error"
 import { UsageError } from "./options"
 
 const USAGE = {
-  zh: `用法：huiwu rostrum --count N [--even ${EVEN_RULES.join("|")}] [--two ${TWO_PERSON_RULES.join("|")}] [--view hall|stage] [--rows 17,18,20] [--names] [--json]`,
-  en: "Usage: huiwu rostrum --count N | --rows N,N,… | --names < names.txt; seats from left to right, front row first",
+  zh: `用法：huiwu rostrum --count N [--even ${EVEN_RULES.join("|")}] [--two ${TWO_PERSON_RULES.join("|")}] [--view hall|stage] [--rows 17,18,20] [--names] [--encoding 编码] [--json]`,
+  en: "Usage: huiwu rostrum --count N | --rows N,N,… | --names [--encoding NAME] < names.txt; seats from left to right, front row first",
 }
 
 const bad = (zh: string, en: string): UsageError => new UsageError(`${zh}\n${USAGE.zh}`, `${en}\n${USAGE.en}`)
@@ -21,6 +21,7 @@ const asked = z.object({
   even: z.enum(EVEN_RULES).default("E1"),
   two: z.enum(TWO_PERSON_RULES).default("sameAsEven"),
   view: z.enum(["hall", "stage"]).default("hall"),
+  encoding: z.string().optional(),
   names: z.boolean().default(false),
   json: z.boolean().default(false),
 })
@@ -32,7 +33,7 @@ function read(argv: string[]): Asked {
   let values: Record<string, unknown>
   try {
     const options = { count: text, rows: text, even: text, two: text, view: text, names: flag, json: flag }
-    values = parseArgs({ args: argv, options: { ...options, lang: { type: "string" } } }).values
+    values = parseArgs({ args: argv, options: { ...options, encoding: text, lang: text } }).values
   } catch (error) {
     throw bad(`参数有误：${(error as Error).message}`, (error as Error).message)
   }
@@ -97,7 +98,7 @@ export async function run(argv: string[], input: NodeJS.ReadableStream = process
     return 0
   }
   const fields = read(argv)
-  const names = fields.names ? await nameLines(input).catch(refuseNames) : null
+  const names = fields.names ? await nameLines(input, fields.encoding).catch(refuseNames) : null
   const counts = countsOf(fields, names)
   const places = photoPlaces(counts, { evenRule: fields.even, twoPersonRule: fields.two })
   const rows = counts.map((_, row) => {

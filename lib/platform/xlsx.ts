@@ -1,3 +1,4 @@
+import { encodingNamed } from "@/lib/kernel/decoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { storable } from "@/lib/kernel/storable"
@@ -22,8 +23,12 @@ const isBareWorkbook = (bytes: Uint8Array): boolean =>
 
 const isWord = (zip: Zip): boolean => [...zip.names].some((part) => /^word\/document\d*\.xml$/.test(part))
 
-/** `passBigSheets`: a sheet of an .xlsx with too many rows or columns comes empty, with its refusal, so that the others can be read. */
-type ReadOptions = { readonly passBigSheets?: boolean }
+type ReadOptions = {
+  /** A sheet of an .xlsx with too many rows or columns comes empty, with its refusal, so that the others can be read. */
+  readonly passBigSheets?: boolean
+  /** What the user has named as the encoding of a text file. An unknown name has no effect. */
+  readonly encoding?: string | undefined
+}
 
 function sheetsOfWorkbook(zip: Zip, { passBigSheets }: ReadOptions): Table[] {
   const book = readWorkbook(zip)
@@ -52,7 +57,7 @@ async function tablesOf({ name, bytes }: SpreadsheetFile, options: ReadOptions):
   if (isCompoundFile(bytes)) return (await import("./xlsx/compound-file")).readCompoundFile(bytes)
   if (isBareWorkbook(bytes)) return (await import("./xlsx/old-workbook")).readOldWorkbook(bytes)
   const title = name.replace(/^.*[\\/]/, "").replace(/\.\w+$/, "")
-  if (!isZip(bytes)) return readText(bytes, title)
+  if (!isZip(bytes)) return readText(bytes, title, encodingNamed(options.encoding))
   const zip = openZip(bytes)
   return isWord(zip) ? (await import("./xlsx/word")).readWord(zip, title) : sheetsOfWorkbook(zip, options)
 }

@@ -14,6 +14,7 @@ import { isHallJson } from "@/lib/core/venues/rules/exchange/hall-format"
 import { writePretix } from "@/lib/core/venues/rules/exchange/write-pretix"
 import { parseHall, seatTotal } from "@/lib/core/venues/rules/hall-check"
 import type { HallDescription } from "@/lib/core/venues/schema"
+import { utf8Text } from "@/lib/kernel/decoded"
 import { JSON_LIMITS } from "@/lib/kernel/json/measure"
 import { LIST_ENDINGS } from "@/lib/kernel/sheets/list-files"
 import type { HallActions } from "./types"
@@ -38,18 +39,17 @@ export function HallFile({
   const input = useRef<HTMLInputElement>(null)
   const [busy, start] = useTransition()
 
-  const readText = async (file: File) => {
-    // One byte more than the limit is enough to be refused.
-    const bytes = await file.slice(0, JSON_LIMITS.mb * 2 ** 20 + 1).arrayBuffer()
-    const parsed = parseHall(new Uint8Array(bytes), (note) => tell(words(note)))
-    if (!parsed.ok) return tell(words(parsed.refusal), "refused")
+  const readJson = (source: Uint8Array | string): void => {
+    const parsed = parseHall(source, (note) => tell(words(note)))
+    if (!parsed.ok) return void tell(words(parsed.refusal), "refused")
     onRead(parsed.value)
     tell(t("hall.fileRead", { seats: seatTotal(parsed.value) }))
   }
-  const readSheet = (file: File) =>
+  const readOnServer = (file: File) =>
     start(async () => {
       const read = refuseUpload({ file }) ?? (await readSketch({ file }))
       if (!read.ok) return tell(words(read.refusal), "refused")
+      if ("json" in read.value) return readJson(read.value.json)
       const { description: drawn, notes } = read.value
       onRead(drawn)
       tell(t("hall.fileRead", { seats: notes.seats }))
@@ -59,8 +59,12 @@ export function HallFile({
         tell(t("hall.sketchIgnored", { count: notes.ignored.length, cells: list(notes.ignored.slice(0, 5)) }))
       if (notes.otherSheets.length > 0) tell(t("hall.sketchSheets", { sheets: list(notes.otherSheets.slice(0, 5)) }))
     })
-  const readFile = async (file: File) =>
-    isHallJson(file.name, new Uint8Array(await file.slice(0, 512).arrayBuffer())) ? readText(file) : readSheet(file)
+  const readFile = async (file: File): Promise<void> => {
+    // One byte more than the limit is enough to be refused.
+    const bytes = new Uint8Array(await file.slice(0, JSON_LIMITS.mb * 2 ** 20 + 1).arrayBuffer())
+    if (isHallJson(file.name, bytes) && utf8Text(bytes) !== null) readJson(bytes)
+    else readOnServer(file)
+  }
   const take = (name: string, value: unknown) =>
     saveFile(name, new Blob([JSON.stringify(value, null, 1)], { type: "application/json" }))
   return (

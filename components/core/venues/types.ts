@@ -40,7 +40,7 @@ export type HallActions = {
     HallSaved
   >
   deleteHall: Action<{ roomId: string }, null>
-  readSketch: Action<{ file: File }, SketchRead>
+  readSketch: Action<{ file: File }, SketchRead | { json: string }>
 }
 
 export type NamedLayoutActions = {

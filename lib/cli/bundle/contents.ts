@@ -95,6 +95,7 @@ const UNREAD = [
   /^node_modules\/docx\/dist\/(?!index\.[cm]js)./,
   /^node_modules\/(?:zod\/src\/|.*\/react-dom-profiling\.|date-fns\/.*cdn\.)/,
   /^node_modules\/@e965\/xlsx\/dist\/(?!cpexcel)./,
+  /^node_modules\/jschardet\/(?:dist\/|build\/(?!index\.cjs).)/,
   /^node_modules\/mammoth\/(?:test\/|mammoth\.browser)/,
 ]
 const FONTS = "node_modules/@expo-google-fonts/"

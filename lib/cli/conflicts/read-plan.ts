@@ -144,7 +144,7 @@ export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
     if (!given) sayAlike(read.plan.rooms, asides)
     return { plan: expectedIn(read.plan, away), lines: read.lines, asides, window, judged: judgedWith(lists, false) }
   }
-  const tables = await tablesOf(file, { passBigSheets: true })
+  const tables = await tablesOf(file, { answers, locale, passBigSheets: true })
   const rooms = roomsFor(roomsNamed(tables, answers, given?.rooms ?? [], roster ?? []), given?.rooms ?? null, asides)
   if (!given) sayAlike(rooms, asides)
   const read = await readSchedule(

@@ -4,11 +4,10 @@ import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { parseHall, validateHall } from "@/lib/core/venues/rules/hall-check"
 import type { HallDescription, SketchRead } from "@/lib/core/venues/schema"
 import { JSON_LIMITS } from "@/lib/kernel/json/measure"
-import type { Locale } from "@/lib/kernel/locale"
 import { InputError, reasonOf } from "../input-error"
 import { bytesOf } from "./bytes"
 import { sayJsonNote } from "./json"
-import { tablesOf } from "./tables"
+import { type TableReading, tablesOf } from "./tables"
 
 /** Problems that make a hall unusable. Others are reported, and the hall is used. */
 const FATAL: readonly string[] = ["no_seats", "too_many_seats", "row_too_wide"]
@@ -25,8 +24,8 @@ export type HallFile = {
  * Reads a hall from hall.json, a seating plan of pretix (.json), or a drawing in any table. Throws
  * InputError when it is unusable.
  */
-export async function readHall(file: string, locale: Locale): Promise<HallFile> {
-  const { description: hall, notes } = await described(file, locale)
+export async function readHall(file: string, reading: TableReading): Promise<HallFile> {
+  const { description: hall, notes } = await described(file, reading)
   const problems = validateHall(hall).map(({ code, ...values }) => ({ code, values }))
   const fatal = problems.find(({ code }) => FATAL.includes(code))
   if (fatal) {
@@ -38,13 +37,13 @@ export async function readHall(file: string, locale: Locale): Promise<HallFile> 
 
 async function described(
   file: string,
-  locale: Locale,
+  reading: TableReading,
 ): Promise<{ description: HallDescription; notes: HallFile["notes"] }> {
   const bytes = bytesOf(file, JSON_LIMITS.mb)
   const drawn = !isHallJson(file, bytes)
   const read = drawn
-    ? readSketch(await tablesOf(file), basename(file).replace(/\.\w+$/, ""))
-    : parseHall(bytes, (note) => sayJsonNote(file, note, locale))
+    ? readSketch(await tablesOf(file, reading), basename(file).replace(/\.\w+$/, ""))
+    : parseHall(bytes, (note) => sayJsonNote(file, note, reading.locale))
   if (read.ok) return "description" in read.value ? read.value : { description: read.value, notes: null }
   throw new InputError("hall", { file }, reasonOf(read.refusal))
 }

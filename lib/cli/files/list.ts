@@ -134,7 +134,7 @@ export async function listIn<Context, Declared extends Columns<Context>, Writes>
       problems.splice(0, problems.length, ...problems.filter(({ field }) => !unused.includes(field ?? "")))
     return importer.judge(rows, ask, gone)
   }
-  const tables = reading.tables ?? (await tablesOf(file, { passBigSheets: true }))
+  const tables = reading.tables ?? (await tablesOf(file, { answers: reading.answers, locale, passBigSheets: true }))
   const judged = orBadInput(file, await judgeFile({ ...importer, judge }, { name: basename(file), tables }, doubts))
   const words = importerWords(messagesIn(locale), locale, importer.list.words)
   const open = openQuestions(judged.preview)

@@ -1,7 +1,6 @@
 import { basename } from "node:path"
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Ask } from "@/lib/core/imports/rules/judge"
-import { settleEncoding } from "@/lib/core/imports/rules/judge"
 import { DATE_ORDER } from "@/lib/core/imports/rules/kinds/day"
 import { readList } from "@/lib/core/imports/rules/read-list"
 import { sheetContext } from "@/lib/core/meetings/rules/import/by-values"
@@ -167,8 +166,7 @@ export function roomsNamed(
   participants: readonly Participant[],
 ): string[] {
   const context = sheetContext(rooms, rosterOf(participants))
-  const doubts = doubtsOf(answers)
-  const read = readList(ANY_LENGTH, { name: "", tables: settleEncoding(tables, doubts) }, context, doubts)
+  const read = readList(ANY_LENGTH, { name: "", tables }, context, doubtsOf(answers))
   return read.ok ? roomNames(scheduleSheets(read.value.records, context.when).sheets, context.isRoom) : []
 }
 

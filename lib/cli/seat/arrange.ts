@@ -73,11 +73,11 @@ export async function arrange(argv: readonly string[], locale: Locale): Promise<
   const asked = options(argv)
   const t = wordsFor(locale, "commands")
   const venues = wordsFor(locale, "venues")
-  const { hall, problems, notes } = await readHall(asked.hall, locale)
+  const reading = { answers: asked.answer ?? [], locale }
+  const { hall, problems, notes } = await readHall(asked.hall, reading)
   for (const { code, values } of problems)
     console.error(t("seat.problem", { problem: messageOfData(venues, `problems.${code}`, values) }))
   const asides = noAsides()
-  const reading = { answers: asked.answer ?? [], locale }
   const { people, away } = await readRoster(asked.roster, asides, reading)
   const participants = people.filter(({ id }) => !away.has(id))
   sayAsides(asides, locale)

@@ -28,8 +28,13 @@ export type Table = Looks & {
   lines?: readonly string[]
   /** Why it was not read. It has no rows then. */
   refusal?: Refusal
-  /** Where the encoding of its file is in doubt: the sheet in each plausible one. Its own cells are those of the first. */
-  readings?: readonly { readonly encoding: string; readonly sample: string; readonly table: Table }[]
+  /** Absent for a workbook, and for text that is valid UTF-8. */
+  decoding?: Decoding
+}
+/** The encoding in which a text file was read, and a few of its words in each encoding that the user may choose instead. */
+export type Decoding = {
+  readonly encoding: string
+  readonly samples: readonly { readonly encoding: string; readonly text: string }[]
 }
 
 export const isFormula = (cell: Cell | undefined): cell is FormulaCell => typeof cell === "object" && cell !== null

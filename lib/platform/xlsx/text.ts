@@ -1,10 +1,7 @@
-import { analyse } from "chardet"
-import { plausibleReadings, type TextReading } from "@/lib/kernel/decoded"
-import type { FileNote } from "@/lib/kernel/file-note"
-import type { Table } from "@/lib/kernel/sheets/sheet"
+import { decodeAs, type Encoding, likeliestText, tellingBytes } from "@/lib/kernel/decoded"
+import type { Decoding, Table } from "@/lib/kernel/sheets/sheet"
 import { readCsv } from "./csv"
-import { Unreadable, unreadable } from "./limits"
-import { storableTable } from "./storable-table"
+import { unreadable } from "./limits"
 
 /** Binary data has zeros, or is mostly control characters. A stray one in a text does no harm. */
 function isBinary(head: string): boolean {
@@ -29,35 +26,34 @@ async function tablesIn(text: string, name: string): Promise<Table[]> {
   return (await import("./html")).readHtml(text, name)
 }
 
-async function notedTables({ text, encoding }: TextReading, name: string): Promise<Table[]> {
-  const lost = text.split("\ufffd").length - 1
-  const notes: FileNote[] = [
-    ...(lost > 0 ? [{ code: "damaged_text", data: { count: lost } }] : []),
-    ...(encoding.startsWith("utf") ? [] : [{ code: "encoding", data: { encoding: encoding.toUpperCase() } }]),
-  ]
-  const tables = await tablesIn(text, name)
-  return notes.length === 0 ? tables : tables.map((table) => ({ ...table, notes: [...notes, ...(table.notes ?? [])] }))
+/** The encodings that a preview offers. */
+const OFFERED: readonly Encoding[] = [
+  ...["utf-8", "gb18030", "big5", "windows-1252", "macintosh", "shift_jis", "euc-jp", "euc-kr", "koi8-r"],
+  ...[1250, 1251, 1253, 1254, 1255, 1256, 1257].map((page) => `windows-${page}`),
+  ...["utf-16le", "utf-16be"],
+]
+const SAMPLE_CHARACTERS = 16
+
+function decodingOf(bytes: Uint8Array, encoding: Encoding): Decoding {
+  const telling = tellingBytes(bytes).subarray(0, 200)
+  const samples = [...new Set([...OFFERED, encoding])].map((offered) => {
+    const words = decodeAs(telling, offered).replace(/[\s\p{Cc}]+/gu, " ")
+    return { encoding: offered, text: [...words.trim()].slice(0, SAMPLE_CHARACTERS).join("").trimEnd() }
+  })
+  return { encoding, samples }
 }
 
-/** The tables of a file of text, whatever its name: separated values, plain lines, a web page or an XML Spreadsheet 2003. */
-export async function readText(bytes: Uint8Array, name: string): Promise<Table[]> {
-  const read: (TextReading & { tables: Table[] })[] = []
-  for (const reading of plausibleReadings(bytes, analyse)) {
-    try {
-      read.push({ ...reading, tables: await notedTables(reading, name) })
-    } catch (error) {
-      // Only the likeliest reading refuses the file.
-      if (read.length === 0 || !(error instanceof Unreadable)) throw error
-    }
-  }
-  const likeliest = read[0]?.tables ?? []
-  if (read.length === 1) return likeliest
-  return likeliest.map((table, at) => ({
-    ...table,
-    readings: read.map(({ encoding, sample, tables }) => ({
-      encoding,
-      sample,
-      table: storableTable(tables[at] ?? table),
-    })),
-  }))
+/**
+ * The tables of a file of text, whatever its name: separated values, plain lines, a web page or an XML Spreadsheet 2003. Its encoding
+ * is detected, unless the user has named one.
+ */
+export async function readText(bytes: Uint8Array, name: string, named?: Encoding): Promise<Table[]> {
+  const read = named ? { text: decodeAs(bytes, named), encoding: named } : likeliestText(bytes)
+  if (!read) return unreadable({ code: "file_not_a_spreadsheet" })
+  const tables = await tablesIn(read.text, name)
+  const lost = read.text.split("\ufffd").length - 1
+  if (!named && read.encoding === "utf-8" && lost === 0) return tables
+  const decoding = decodingOf(bytes, read.encoding)
+  const damage = { code: "damaged_text", data: { count: lost } }
+  return tables.map((table) => ({ ...table, decoding, ...(lost > 0 && { notes: [damage, ...(table.notes ?? [])] }) }))
 }

@@ -12,6 +12,7 @@ import { readGuests } from "../../support/imports/lists/lodging"
 import { readPhoneList } from "../../support/imports/lists/people"
 import { readSheets } from "../../support/imports/read"
 import { person } from "../../support/plain"
+import { expectConsole } from "../../support/quiet"
 
 const FILES = readdirSync("tests/fixtures", { recursive: true }).map((name) => `tests/fixtures/${name}`)
 /** The doubtful inputs of releases end with a question by design. */
@@ -22,9 +23,10 @@ const readBeds = (file: string, asides = noAsides()) => guestsIn(file, { answers
 test.each(samples(/people[-/]|directory-|roster|name-list|names-in-cell|formula-names|phones/))(
   "command and page read the same people in %s",
   async (file) => {
+    expectConsole(/--answer "(?:people-western|outlook|outlook-zh)\.csv=/)
     const { list, context, readEntries } = eventReader("congress", [])
     const judge = (rows) => planEventPeople(readEntries(rows, []), EMPTY_EVENT)
-    const page = readSheets(list, context, await tablesOf(file), { judge })
+    const page = readSheets(list, context, await tablesOf(file, { answers: [], locale: "en" }), { judge })
     const { people } = await readRoster(file, noAsides())
     expect(page.open).toEqual([])
     expect(people).toMatchObject(page.writes.people.map(({ values }) => pick(values, PLANNED_FIELDS)))
@@ -38,7 +40,7 @@ test.each(samples(/guests|number-(date|january)|word-short-row/))(
     const guests = await readBeds(file, asides)
     const people = guests.map(({ id, name, sex }) => person(id, { name, sex }))
     const event = { startsOn: guests[0].arrivesOn, endsOn: guests[0].leavesOn }
-    const page = readGuests(await tablesOf(file), { people, event })
+    const page = readGuests(await tablesOf(file, { answers: [], locale: "en" }), { people, event })
     expect(page.open).toEqual([])
     // Only those who need no bed are missing from this event's list.
     const lost = page.rows.filter(({ status }) => status === "error").map(({ row }) => row)
@@ -62,6 +64,8 @@ test("a name in two columns is whole, for guests and in the phone list", async (
     { name: "Marta Quill" },
     { name: "Owen Brackley" },
   ])
-  const { writes } = readPhoneList(await tablesOf("tests/fixtures/lists/again-directory-columns.csv"))
+  const { writes } = readPhoneList(
+    await tablesOf("tests/fixtures/lists/again-directory-columns.csv", { answers: [], locale: "en" }),
+  )
   expect(writes).toMatchObject([{ values: { name: "卞有福", phone: "13900004444" } }])
 })

@@ -15,7 +15,7 @@ const JSON_FILES = `
 
 | what a file has | what happens |
 | --- | --- |
-| UTF-8, UTF-16, GB18030, Big5 or Windows-1252 | it is read; where two encodings are plausible, a list asks |
+| UTF-8, UTF-16, or another [encoding that is detected](lists.md#text-encodings) | it is read |
 | a number in quotes; a comma after the last entry | it is read |
 | an unknown key that is a known one misspelt, or holds a list or an object of data | refused, with the key and its line |
 | any other unknown key, such as \`title\` or \`备注\` | ignored, with a warning on stderr |

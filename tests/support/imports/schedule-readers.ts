@@ -73,10 +73,15 @@ export async function onPage(
   const days = { zone, startsOn: null, endsOn: null, today: dayOf(clock.now(), zone) }
   const context = { ...sheets, ...days, rooms, roster, knownCodes: [], kindNames: {} }
   const judge = (rows, ask) => judgeSchedule(rows, ask, context, house)
-  const read = readSheets(SCHEDULE, sheets, typeof file === "string" ? [...(await tablesOf(file))] : [file], {
-    judge,
-    answers,
-  })
+  const read = readSheets(
+    SCHEDULE,
+    sheets,
+    typeof file === "string" ? [...(await tablesOf(file, { answers: [], locale: "en" }))] : [file],
+    {
+      judge,
+      answers,
+    },
+  )
   const roomOf = ({ roomId }) => read.writes.newRooms.find(({ key }) => key === roomId)?.name ?? roomId
   return { ...read, meetings: read.writes.items.map(({ entry }) => lineOf(entry, roomOf(entry), participants)) }
 }

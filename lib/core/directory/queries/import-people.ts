@@ -1,11 +1,10 @@
-import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
+import { type ImportInput, type Planned, planImport, readImportTables } from "@/lib/core/imports/queries/plan"
 import type { Ask, Judged } from "@/lib/core/imports/rules/judge"
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import { leaderOrderFor, loadGoneIds } from "@/lib/core/rank/queries/leaders"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { aside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
@@ -39,7 +38,7 @@ async function loadBookSituation(tx: Tx, actor: Actor, { entries, unitRows }: Bo
 /** Compares a phone list with the directory as stored in `tx`. Refusals: not_allowed, and as `planImport`. */
 export async function plannedPeople(tx: Tx, actor: Actor, input: ImportInput): Promise<Outcome<Planned<BookWrites>>> {
   if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
-  const tables = await aside("readTables", input.file, { passBigSheets: true })
+  const tables = await readImportTables(input)
   if (!tables.ok) return tables
   async function judge(rows: readonly BookRow[], ask: Ask): Promise<Judged<BookWrites>> {
     const book = readBook(rows)

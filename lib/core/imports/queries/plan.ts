@@ -3,11 +3,11 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import { aside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
-import type { SpreadsheetFile } from "@/lib/platform/xlsx"
+import type { ReadRefusal, SpreadsheetFile } from "@/lib/platform/xlsx"
 import { Doubts } from "../rules/doubts"
 import { type Importer, judgeFile } from "../rules/judge"
 import type { Columns, List } from "../schema/list"
-import type { Answers, Preview } from "../schema/preview"
+import { type Answers, KEYS, type Preview } from "../schema/preview"
 
 export type ImportInput = { readonly file: SpreadsheetFile; readonly answers: Answers }
 
@@ -21,6 +21,10 @@ export type Planned<Writes> = {
   readonly lasting: ReadonlyMap<string, string | null>
 }
 
+/** The sheets of a file, in the encoding that the user has chosen, if any. */
+export const readImportTables = ({ file, answers }: ImportInput): Promise<Outcome<Table[], ReadRefusal>> =>
+  aside("readTables", file, { passBigSheets: true, encoding: answers[KEYS.encoding] })
+
 /** What importing a file would do to the records as `tx` has them. `opened`: its sheets, if it is no spreadsheet. Refusals: those of the file, too_many_records. */
 export async function planImport<Context, Declared extends Columns<Context>, Writes>(
   tx: Tx,
@@ -29,7 +33,7 @@ export async function planImport<Context, Declared extends Columns<Context>, Wri
   opened?: readonly Table[],
 ): Promise<Outcome<Planned<Writes>>> {
   const { list } = importer
-  const tables = opened ? accept(opened) : await aside("readTables", file, { passBigSheets: true })
+  const tables = opened ? accept(opened) : await readImportTables({ file, answers })
   if (!tables.ok) return tables
   const earlier = await tx.importAnswer.findMany({ where: { list: list.name } })
   const doubts = new Doubts(answers, new Map(earlier.map(({ question, answer }) => [question, answer])))

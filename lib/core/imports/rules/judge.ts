@@ -1,9 +1,8 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import type { Columns, List, ValuesOf } from "../schema/list"
-import type { Doubt, Preview, Timetable } from "../schema/preview"
+import { type Doubt, KEYS, type Preview, type Timetable } from "../schema/preview"
 import type { Doubts } from "./doubts"
 import { readList } from "./read-list"
 import type { ImportRow } from "./row"
@@ -35,18 +34,15 @@ export type Importer<Context, Declared extends Columns<Context>, Writes> = {
   ): Promise<Judged<Writes>> | Judged<Writes>
 }
 
-/** Asks which reading of a file is right, if several are plausible. Until the answer, the sheets are those of the likeliest. */
-export function settleEncoding(tables: readonly Table[], doubts: Doubts): readonly Table[] {
-  const readings = tables[0]?.readings
-  if (!readings) return tables
-  const options = readings.map(({ encoding, sample }) => ({
+/** States the encoding of a text file and offers the others. Whoever reads the file passes the answer to `readTables`. */
+function stateEncoding(tables: readonly Table[], doubts: Doubts): void {
+  const decoding = tables[0]?.decoding
+  if (!decoding) return
+  const options = decoding.samples.map(({ encoding, text }) => ({
     id: encoding,
-    label: `${sample} (${encoding.toUpperCase()})`,
+    label: `${text} (${encoding.toUpperCase()})`,
   }))
-  // A command may read two files, and each needs its own answer.
-  const key = `encoding:${fingerprint(options.map(({ label }) => label).join())}`
-  const answer = doubts.ask({ key, code: "encoding", options, lasting: [] })
-  return tables.map((table) => table.readings?.find(({ encoding }) => encoding === answer)?.table ?? table)
+  doubts.ask({ key: KEYS.encoding, code: "encoding", options, assumed: decoding.encoding, lasting: [] })
 }
 
 /** What a file would do, for a page and for a command alike. Refuses as `readList`. */
@@ -55,7 +51,8 @@ export async function judgeFile<Context, Declared extends Columns<Context>, Writ
   file: { readonly name: string; readonly tables: readonly Table[] },
   doubts: Doubts,
 ): Promise<Outcome<{ writes: Writes; preview: Omit<Preview, "digest"> }>> {
-  const read = readList(list, { ...file, tables: settleEncoding(file.tables, doubts) }, context, doubts)
+  stateEncoding(file.tables, doubts)
+  const read = readList(list, file, context, doubts)
   if (!read.ok) return read
   const {
     writes,

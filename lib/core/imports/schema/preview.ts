@@ -57,6 +57,8 @@ export type RowPlace = { readonly sheet: number; readonly row: number; readonly 
 export const KEYS = {
   /** The name of the venue for new rooms that name none. */
   defaultVenue: "default_venue",
+  /** The encoding of a text file, by its standard name. */
+  encoding: "encoding",
   /** READ or SKIP */
   sheet: (index: number): string => `sheet:${index}`,
   /** The number of the row in which the headings begin, or 0 for none. */

@@ -4,6 +4,7 @@ import { tablesOf } from "@/lib/cli/files/tables"
 import { conflictsOf } from "@/lib/schedule/conflicts/checks"
 import { recogniseTables } from "@/lib/workflows/start/rules/recognise"
 import { byCommand, onPage } from "@/tests/support/imports/schedule-readers"
+import { expectConsole } from "@/tests/support/quiet"
 
 const filesIn = (folder: string) =>
   readdirSync(`tests/fixtures/${folder}`).map((name) => `tests/fixtures/${folder}/${name}`)
@@ -12,11 +13,12 @@ const SAMPLES = [...filesIn("schedules"), ...EXPORTS]
 
 async function isSchedule(file: string): Promise<boolean> {
   if (/\.(?:ics|json)$/.test(file)) return file.endsWith(".ics") || SAMPLES.includes(file)
-  const tables = await tablesOf(file).catch(() => [])
+  const tables = await tablesOf(file, { answers: [], locale: "en" }).catch(() => [])
   return recogniseTables(tables, "2027-01-01").parts.some(({ kind }) => kind === "schedule")
 }
 
 test("the command and the page read every schedule among the fixtures alike", async () => {
+  expectConsole(/^text-as-xls\.xls was read as GB18030/)
   const compared: string[] = []
   const others = [...filesIn("ledgers"), ...filesIn("releases/inputs")].filter((file) =>
     /\/(?:schedule|clashes|calendar)/.test(file),

@@ -198,21 +198,14 @@ it.each([
   expect(found).toMatchObject({ total: 2, again: ["2"] })
 })
 
-it("shows the readings of a file whose encoding is in doubt, and takes the one that is answered", async () => {
+it("states the encoding that it has detected, and reads the file in the one that is answered", async () => {
   const ledger = "Number,Title,Unit,Handed over,Answered,Rating\nKovač1,Road,Works,2026-03-10,2026-05-06,dissatisfied"
-  const { code, err } = await judged(encode(ledger, "windows-1250"))
-  expect(code).toBe(2)
-  for (const number of ["Kovač1", "Kovaè1"]) {
-    const answer = new RegExp(`--answer (\\S+)  ${number}`).exec(err)?.[1] ?? ""
-    const { out } = await commandOf(run)(
-      "--file",
-      path.join(folder, "ledger.csv"),
-      "--on",
-      "2026-08-01",
-      "--answer",
-      answer,
-      "--json",
-    )
-    expect(out, err).toContain(`"${number}"`)
-  }
+  const detected = await judged(encode(ledger, "windows-1250"))
+  expect(detected.found).toMatchObject({ again: ["Kovaè1"] })
+  expect(detected.err).toMatch(/WINDOWS-1252.*Kovaè1.*--answer "ledger\.csv=/)
+  const answered = (answer: string) =>
+    commandOf(run)("--file", path.join(folder, "ledger.csv"), "--on", "2026-08-01", "--answer", answer, "--json")
+  expect((await answered("ledger.csv=cp1250")).out).toContain('"Kovač1"')
+  expect((await answered("other.csv=cp1250")).out).toContain('"Kovaè1"')
+  expect(await answered("ledger.csv=czech")).toMatchObject({ code: 2, err: expect.stringContaining("“czech”") })
 })

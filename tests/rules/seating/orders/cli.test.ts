@@ -2,6 +2,7 @@ import { Readable } from "node:stream"
 import { describe, expect, it, vi } from "vitest"
 import { main } from "@/lib/cli/main"
 import { run } from "@/lib/cli/rostrum"
+import { encode } from "@/tests/support/encode"
 
 type Done = { code: number; out: string; err: string }
 
@@ -18,10 +19,22 @@ async function said(work: () => Promise<number>): Promise<Done> {
 }
 
 const huiwu = (words: string): Promise<Done> => said(() => main(["rostrum", ...words.split(" ").filter(Boolean)]))
-const named = (words: string, names: string): Promise<Done> =>
+const named = (words: string, names: string | Uint8Array): Promise<Done> =>
   said(() => run(words.split(" "), Readable.from([Buffer.from(names)])))
 
 describe("huiwu rostrum", () => {
+  it("states a detected encoding, and takes the one that is named", async () => {
+    expect(await named("--names", encode("王伟\n", "gb18030"))).toMatchObject({
+      out: "王伟",
+      err: expect.stringContaining("GB18030"),
+    })
+    expect(await named("--names --encoding big5", encode("陳家豪\n", "big5"))).toEqual({
+      code: 0,
+      out: "陳家豪",
+      err: "",
+    })
+  })
+
   it.each([
     ["--count 8 --even E1 --view hall", "7 5 3 1 2 4 6 8"],
     ["--count 8 --view stage", "8 6 4 2 1 3 5 7"],

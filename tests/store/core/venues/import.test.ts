@@ -3,11 +3,13 @@ import { expect, test } from "vitest"
 import { previewVenues } from "@/lib/core/venues/queries/import"
 import { search } from "@/lib/core/venues/queries/search"
 import { importVenues } from "@/lib/core/venues/store/import"
+import { readSketchFile } from "@/lib/core/venues/store/sketch"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { encode } from "@/tests/support/encode"
 import { expectWayBack, newestStep, notedRows, turnStep } from "@/tests/support/row-steps"
 
 freshDatabase({ forEachTest: true })
@@ -37,6 +39,26 @@ test("rooms, travel times, kept columns and the margins of holds go back and for
     async () => ({ ...(await notedRows()), Event: null }),
   )
   expect(await search({ actor: organiser, query: "何立秋", best: () => [] })).toMatchObject([{ key: room.id }])
+})
+
+test("the preview states the detected encoding, and the import takes the one that is chosen instead", async () => {
+  const { organiser } = await smallSession()
+  const file = { name: "rooms.csv", bytes: encode("Venue,Room,Capacity\n圓山飯店,國際廳,20", "big5") }
+  const { questions } = accepted(await previewVenues(organiser, { file, answers: {} }))
+  expect(questions.find(({ key }) => key === "encoding")).toMatchObject({
+    by: "assumption",
+    options: expect.arrayContaining([{ id: "big5", label: "圓山飯店 國際廳 (BIG5)" }]),
+  })
+  const input = { file, answers: { encoding: "big5" } }
+  const { digest } = accepted(await previewVenues(organiser, input))
+  accepted(await importVenues(organiser, { ...input, digest }))
+  expect(await db().room.findMany({ where: { venue: { name: "圓山飯店" } } })).toMatchObject([{ name: "國際廳" }])
+})
+
+test("the hall editor gets the text of a JSON file in GB18030", async () => {
+  const { organiser } = await smallSession()
+  const json = '{"name":"大会堂"}'
+  expect(accepted(await readSketchFile(organiser, encode(json, "gb18030"), "hall.json"))).toEqual({ json })
 })
 
 test("the undo leaves a room that was changed or closed since, and only those who edit venues may turn it", async () => {

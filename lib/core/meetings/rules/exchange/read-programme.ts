@@ -1,4 +1,4 @@
-import { decoded } from "@/lib/kernel/decoded"
+import { leadingText } from "@/lib/kernel/decoded"
 import { readFrabJson } from "./frab/read-json"
 import { readFrabXml } from "./frab/read-xml"
 import { readIcs } from "./ics/read-ics"
@@ -18,10 +18,7 @@ const READERS = {
   ics: readIcs,
 } as const
 
-const startOf = (bytes: Uint8Array): string =>
-  (decoded(bytes.subarray(0, 512))?.text ?? new TextDecoder().decode(bytes.subarray(0, 512)))
-    .replace(/^\ufeff/, "")
-    .trimStart()
+const startOf = (bytes: Uint8Array): string => leadingText(bytes, 512).trimStart()
 
 /**
  * Detects the format by the first characters of the content, not by the file name. Null: not a programme or calendar.

@@ -9,7 +9,7 @@ import { type PlacedCell, sketchCells } from "./sketch-cells"
 import { isSeat, type Labels, labelsOf, repeats, withCaptions } from "./sketch-labels"
 import { type SketchPart, type SketchRow, sketchPart } from "./sketch-part"
 
-export type SketchRefusal =
+type SketchRefusal =
   | { readonly code: "sketch_without_seats" }
   | { readonly code: "sketch_is_a_list" }
   | { readonly code: "sketch_too_large"; readonly count: number; readonly limit: number }

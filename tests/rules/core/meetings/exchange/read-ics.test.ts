@@ -290,7 +290,7 @@ describe("bad input is a sentence's worth of fault with its line", () => {
   })
 
   test("other encodings, other files", () => {
-    const damaged = Uint8Array.from([...calendar(...entry()).subarray(0, 60), 0xff, 0x0a])
+    const damaged = Uint8Array.from([...calendar(...entry()).subarray(0, 60), 0x81, 0x0a])
     expect(readProgramme(damaged, ASK).faults).toMatchObject([{ code: "not_utf8" }])
     const text = (content: string) => readProgramme(new TextEncoder().encode(content), ASK).faults
     expect(text("a,b,c\n1,2,3")).toMatchObject([{ line: 1, code: "unknown_format" }])
