@@ -1,5 +1,5 @@
 import { type Component, componentsOf, properties, property } from "@/lib/core/meetings/rules/exchange/ics/components"
-import { contentLines } from "@/lib/core/meetings/rules/exchange/ics/content-lines"
+import { contentLine, contentLines } from "@/lib/core/meetings/rules/exchange/ics/content-lines"
 import { calendarsOf, readCalendars } from "@/lib/core/meetings/rules/exchange/ics/read-ics"
 import { readStamp } from "@/lib/core/meetings/rules/exchange/ics/wall"
 import { faultList, shorten, Unreadable } from "@/lib/core/meetings/rules/exchange/programme"
@@ -35,13 +35,13 @@ export function distinctTimes(times: readonly BusyTime[]): BusyTime[] {
 
 /** The periods of a VFREEBUSY (RFC 5545 §3.6.4) as entries. */
 const entriesOfPeriods = (component: Component): Component[] =>
-  properties(component, "FREEBUSY").flatMap(({ line, params, value }) => {
+  properties(component, "FREEBUSY").flatMap(({ line, params, values }) => {
     const type = params.get("FBTYPE")?.toUpperCase()
-    return (type === "FREE" ? [] : value.split(",")).map((period) => {
+    return (type === "FREE" ? [] : values).map((period) => {
       const [start = "", end = ""] = period.trim().split("/")
       const status = type === "BUSY-TENTATIVE" ? "TENTATIVE" : "CONFIRMED"
-      const values = { UID: period, DTSTART: start, [end.includes("P") ? "DURATION" : "DTEND"]: end, STATUS: status }
-      const lines = Object.entries(values).map(([name, text]) => ({ line, name, params: new Map(), value: text }))
+      const texts = { UID: period, DTSTART: start, [end.includes("P") ? "DURATION" : "DTEND"]: end, STATUS: status }
+      const lines = Object.entries(texts).map(([name, text]) => contentLine(line, name, [text]))
       return { name: "VEVENT", line, lines, children: [] }
     })
   })

@@ -129,6 +129,18 @@ test.each<[string, unknown, string[]]>([
     ["03-10 09:00 60 例会 三楼 王伟", "03-17 09:00 60 例会 三楼 王伟"],
   ],
   [
+    "Google: an exception with its zone",
+    [
+      {
+        summary: "例会",
+        recurrence: ["RRULE:FREQ=WEEKLY;COUNT=3", "EXDATE;TZID=Asia/Shanghai:20260317T090000"],
+        start: { dateTime: "2026-03-10T09:00:00+08:00" },
+        end: { dateTime: "2026-03-10T10:00:00+08:00" },
+      },
+    ],
+    ["03-10 09:00 60 例会", "03-24 09:00 60 例会"],
+  ],
+  [
     "Microsoft 365",
     {
       value: [

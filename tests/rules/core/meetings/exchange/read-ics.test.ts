@@ -77,6 +77,43 @@ describe("times", () => {
     expect(read(...OWN_ZONE, ...gap).faults).toMatchObject([{ code: "time_in_gap", line: 22 }])
   })
 
+  const inOwnZone = (stamp: string): string[] =>
+    entry(`UID:${stamp}`, `DTSTART;TZID=Amtszeit:${stamp}`, "DURATION:PT1H")
+
+  test("a defined zone: a repeated hour is the first of the two", () => {
+    expect(times(...OWN_ZONE, ...inOwnZone("20271031T023000"), ...inOwnZone("20271031T030000"))).toEqual([
+      "2027-10-31T00:30/60",
+      "2027-10-31T02:00/60",
+    ])
+  })
+
+  test("a zone defined by dates holds before its first change, from DTSTART, and from each date of a list", () => {
+    const starts = ["DTSTART:20261025T030000", "DTSTART:20260329T020000"]
+    const dates = ["RDATE:20271031T030000,20281029T030000", "RDATE:20270328T020000,20280326T020000"]
+    const zone = OWN_ZONE.map((line) =>
+      line.startsWith("DTSTART") ? (starts.shift() ?? "") : line.startsWith("RRULE") ? (dates.shift() ?? "") : line,
+    )
+    expect(
+      times(...zone, ...["20260112", "20260712", "20280712"].flatMap((day) => inOwnZone(`${day}T090000`))),
+    ).toEqual(["2026-01-12T08:00/60", "2026-07-12T07:00/60", "2028-07-12T07:00/60"])
+  })
+
+  test.each(["FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30", "FREQ=SECONDLY", "FREQ=YEARLY;BYDAY=SU"])(
+    "a zone whose clocks change by %s is refused",
+    (rule) => {
+      const zone = OWN_ZONE.map((line) => (line.startsWith("RRULE") ? `RRULE:${rule}` : line))
+      expect(faults(...zone, ...inOwnZone("20270112T090000"))).toEqual(["22 zone_unknown"])
+    },
+  )
+
+  test("zones beyond the limit for a file's rules are refused", () => {
+    const lines = Array.from({ length: 25 }, (_, n) =>
+      [...OWN_ZONE, ...inOwnZone("20270112T090000")].map((line) => line.replace(/Amtszeit|UID:/, `$&${n}`)),
+    )
+    const { meetings, left } = read(...lines.flat()).programme
+    expect([meetings.length, left.map(({ code }) => code)]).toEqual([20, Array(5).fill("zone_unknown")])
+  })
+
   test("the calendar's own zone goes before the one asked for, and nothing is assumed then", () => {
     const { programme } = read("X-WR-TIMEZONE:Europe/Berlin", ...entry("DTSTART:20270112T083000", "DURATION:PT1H"))
     expect([programme.zone, programme.notes, iso(programme.meetings[0]?.from ?? 0)]).toEqual([
@@ -131,6 +168,21 @@ describe("what an entry says", () => {
         ],
       },
     ])
+  })
+
+  test("an id stays as written, and texts are unescaped once", () => {
+    const lines = [
+      "UID:a\\,b",
+      "SUMMARY:C:\\\\new",
+      "CATEGORIES:,Law\\, tax",
+      "DTSTART:20270112T003000Z",
+      "DURATION:PT1H",
+    ]
+    const { programme } = read("X-WR-CALNAME:Board\\, 2027", ...entry(...lines))
+    expect(programme).toMatchObject({
+      title: "Board, 2027",
+      meetings: [{ id: "a\\,b", title: "C:\\new", track: "Law, tax" }],
+    })
   })
 
   test("nobody named is not the same as nobody there; a booked room stands for a place", () => {
@@ -241,6 +293,23 @@ describe("bad input is a sentence's worth of fault with its line", () => {
     ["ends before it starts", entry("DTSTART:20270112T013000Z", "DTEND:20270112T003000Z"), ["7 ends_before_start"]],
     ["ends when it starts", entry("DTSTART:20270112T013000Z", "DTEND:20270112T013000Z"), ["7 ends_before_start"]],
     ["P1H", entry("DTSTART:20270112T013000Z", "DURATION:P1H"), ["8 duration_unreadable"]],
+    ["a month", entry("DTSTART:20270112T013000Z", "DURATION:P1M"), ["8 duration_unreadable"]],
+    ["a fraction", entry("DTSTART:20270112T013000Z", "DURATION:PT1.5H"), ["8 duration_unreadable"]],
+    [
+      "a lunar rule",
+      entry("DTSTART:20270112T013000Z", "DURATION:PT1H", "RRULE:RSCALE=CHINESE;FREQ=YEARLY"),
+      ["9 rule_unreadable"],
+    ],
+    [
+      "never, day by day",
+      entry("DTSTART:20270112T013000Z", "DURATION:PT1H", "RRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30;COUNT=3"),
+      ["9 rule_unreadable"],
+    ],
+    [
+      "a parameter without a value",
+      entry("LOCATION;QUOTED-PRINTABLE;CHARSET=UTF-8:=41", "DTSTART:20270112T013000Z", "DURATION:PT1H"),
+      ["7 ics_broken"],
+    ],
     ["less than nothing", entry("DTSTART:20270112T013000Z", "DURATION:-PT1H"), ["7 ends_before_start"]],
     ["40 hours", entry("DTSTART:20270112T013000Z", "DURATION:PT40H"), ["7 too_long"]],
     ["no such zone", entry("DTSTART;TZID=Mars/Olympus:20270112T013000", "DURATION:PT1H"), ["7 zone_unknown"]],

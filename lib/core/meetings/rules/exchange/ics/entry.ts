@@ -3,7 +3,7 @@ import { isMeetingKind, kindFromWords } from "../../../schema/kinds"
 import { isOnline, roomsIn } from "../../places"
 import { type ProgrammeNote, type ProgrammePerson, type ReadInput, type ReportFault, shorten } from "../programme"
 import { type Component, properties, property } from "./components"
-import { type ContentLine, listValue, textValue } from "./content-lines"
+import type { ContentLine } from "./content-lines"
 import { bookedRooms, peopleOf } from "./people"
 import type { IcsTime, TimeReader } from "./times"
 import { readDuration, readStamp } from "./wall"
@@ -53,9 +53,8 @@ export type EntryInput = {
   personId: (address: string, name: string) => string
 } & Pick<ReadInput, "isRoom" | "kindNames" | "minutes" | "ofOnePerson">
 
-const textOf = (component: Component, name: string): string => textValue(property(component, name)?.value ?? "").trim()
-const plainOf = (component: Component, name: string): string =>
-  (property(component, name)?.value ?? "").trim().toUpperCase()
+const textOf = (component: Component, name: string): string => (property(component, name)?.value ?? "").trim()
+const plainOf = (component: Component, name: string): string => textOf(component, name).toUpperCase()
 
 /**
  * The end or duration of an entry, or one day for a whole-day entry. Null when it has none (a reminder), "told" when it
@@ -110,7 +109,7 @@ const unreadIn = ({ lines }: Component): Map<string, string> =>
         lines.filter(({ name }) => OPEN_PROPERTY.test(name)),
         ({ name }) => name,
       ),
-    ].map(([name, same]) => [name.replace(/^X-/, ""), same.map(({ value }) => textValue(value).trim()).join("; ")]),
+    ].map(([name, same]) => [name.replace(/^X-/, ""), same.map(({ value }) => value.trim()).join("; ")]),
   )
 
 /** The rooms that an entry names as its place, and the known ones that it has booked besides. */
@@ -155,7 +154,9 @@ export function readEntry(component: Component, input: EntryInput): Entry | null
   if (replaces === "told") return null
   const sequence = Number(property(component, "SEQUENCE")?.value ?? 0)
   const stamp = property(component, "LAST-MODIFIED") ?? property(component, "DTSTAMP")
-  const categories = properties(component, "CATEGORIES").flatMap(({ value }) => listValue(value))
+  const categories = properties(component, "CATEGORIES")
+    .flatMap(({ values }) => values.map((value) => value.trim()))
+    .filter((value) => value !== "")
   const isKind = (category: string): boolean => isMeetingKind(kindFromWords(category, input.kindNames))
   const dates = (name: string) =>
     properties(component, name).flatMap((content) => times.list(content, title, start.zone))

@@ -15,7 +15,7 @@ import {
 } from "../programme"
 import { idsByAddress } from "../shared-address"
 import { type Component, componentsOf, property } from "./components"
-import { contentLines, textValue } from "./content-lines"
+import { contentLines } from "./content-lines"
 import { withoutCopies } from "./copies"
 import { type Entry, readEntry } from "./entry"
 import { series, single } from "./expand"
@@ -57,9 +57,7 @@ export function readIcs(bytes: Uint8Array, input: ReadInput): ReaderResult {
 export function readCalendars(calendars: readonly Component[], input: ReadInput, tell: ReportFault) {
   const notes: ProgrammeNote[] = []
   const head = (name: string) =>
-    calendars
-      .map((calendar) => textValue(property(calendar, name)?.value ?? "").trim())
-      .find((value) => value !== "") ?? ""
+    calendars.map((calendar) => (property(calendar, name)?.value ?? "").trim()).find((value) => value !== "") ?? ""
   const zoneOf = zoneFinder(calendars)
   const named = head("X-WR-TIMEZONE") === "" ? null : zoneOf(head("X-WR-TIMEZONE"))
   const times = timeReader(named ?? input.zone, zoneOf, tell)
@@ -92,7 +90,7 @@ export function readCalendars(calendars: readonly Component[], input: ReadInput,
 
 /** The room after which a calendar is named, as that of a room's mailbox is: "Library", "Library bookings". */
 function roomOfCalendar(calendar: Component, { isRoom, ofOnePerson }: ReadInput): string {
-  const name = textValue((property(calendar, "NAME") ?? property(calendar, "X-WR-CALNAME"))?.value ?? "").trim()
+  const name = ((property(calendar, "NAME") ?? property(calendar, "X-WR-CALNAME"))?.value ?? "").trim()
   if (name === "" || ofOnePerson) return ""
   const bare = name.replace(
     /^(?:calendar|bookings?)\W{1,5}|\W{1,5}(?:calendar|bookings?|schedule)$|的?(?:日历|日程|预[订约])$/giu,

@@ -51,7 +51,7 @@ export function timeReader(
   return {
     time: (content, title, beside) => readTime(content, content.value, title, beside),
     list: (content, title, beside) =>
-      content.value.split(",").flatMap((value) => {
+      content.values.flatMap((value) => {
         const [start = "", rest = ""] = value.split("/")
         const time = readTime(content, start, title, beside)
         return time ? [{ time, rest }] : []

@@ -1,3 +1,4 @@
+import ICAL from "ical.js"
 import type { LocalTime, LocalZone } from "../local-time"
 
 /** A wall-clock time in minutes since 1970-01-01T00:00 of that clock. Rules are expanded on it. */
@@ -42,18 +43,13 @@ export const instantAt = (wall: Wall, zone: LocalZone): LocalTime =>
 export const utcStamp = (minutes: number): string =>
   `${new Date(minutes * 60_000).toISOString().slice(0, 19).replace(/[-:]/g, "")}Z`
 
-const DURATION = /^([+-])?P(?:(\d{1,4})W|(?:(\d{1,5})D)?(?:T(?:(\d{1,5})H)?(?:(\d{1,6})M)?(?:(\d{1,7})S)?)?)$/
+/** ical.js alone would read "P1M" as a minute and "PT1.5H" as an hour. */
+const DURATION = /^[+-]?P(?=.)(?:\d{1,4}W|(?:\d{1,5}D)?(?:T(?:\d{1,7}[HMS]){1,3})?)$/
 
-/**
- * Reads a DURATION (RFC 5545 §3.3.6): whole days by the wall clock, the rest exact. "P1H" is invalid, because hours follow a T.
- */
+/** Reads a DURATION (RFC 5545 §3.3.6): whole days by the wall clock, the rest exact. Null when it is invalid. */
 export function readDuration(text: string): { days: number; minutes: number } | null {
-  const found = DURATION.exec(text.trim())
-  if (!found || /^[+-]?P(?:T)?$|T$/.test(text.trim())) return null
-  const sign = found[1] === "-" ? -1 : 1
-  const [weeks, days, hours, minutes, seconds] = found.slice(2, 7).map((part) => Number(part ?? 0))
-  return {
-    days: sign * ((weeks ?? 0) * 7 + (days ?? 0)),
-    minutes: sign * ((hours ?? 0) * 60 + (minutes ?? 0) + Math.floor((seconds ?? 0) / 60)),
-  }
+  if (!DURATION.test(text.trim())) return null
+  const { isNegative, weeks, days, hours, minutes, seconds } = ICAL.Duration.fromString(text.trim())
+  const sign = isNegative ? -1 : 1
+  return { days: sign * (weeks * 7 + days), minutes: sign * (hours * 60 + minutes + Math.floor(seconds / 60)) }
 }

@@ -1,76 +1,9 @@
 import { findIana } from "windows-iana"
-import { DAY } from "@/lib/kernel/day-minutes"
 import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
 import { fixedZone, isZone, knownZone, type LocalZone } from "../local-time"
 import { type Component, property } from "./components"
-import { occurrences, readRule } from "./rule"
-import { instantAt, offsetMinutes, readStamp, type Wall } from "./wall"
-
-/** A STANDARD or DAYLIGHT part: from `start` (on the clock before it) the offset is `to`. */
-type Observance = { start: Wall; from: number; to: number; rule: string | null; dates: readonly Wall[] }
-
-/** Seconds, which only historic offsets have, are dropped. */
-function offsetOf(component: Component, name: string): number | null {
-  const offset = property(component, name)?.value.trim().slice(0, 5) ?? ""
-  return /^[+-]\d{4}$/.test(offset) ? offsetMinutes(offset) : null
-}
-
-function observanceOf(component: Component): Observance | null {
-  const start = readStamp(property(component, "DTSTART")?.value ?? "")
-  const from = offsetOf(component, "TZOFFSETFROM")
-  const to = offsetOf(component, "TZOFFSETTO")
-  if (!start || from === null || to === null) return null
-  const rule = property(component, "RRULE")?.value ?? null
-  const dates = component.lines
-    .filter(({ name }) => name === "RDATE")
-    .flatMap(({ value }) => value.split(",").flatMap((text) => readStamp(text)?.wall ?? []))
-  return { start: start.wall, from, to, rule, dates }
-}
-
-/** The last time at or before `wall` at which this part took effect; null = not yet. */
-function lastOnset({ start, rule, dates, from }: Observance, wall: Wall): Wall | null {
-  if (wall < start) return null
-  const onsets = [start, ...dates]
-  const read = rule === null ? null : readRule(rule, (utc) => utc + from)
-  if (read !== null && typeof read === "object") {
-    const found = occurrences(read, start, { from: wall - 400 * DAY, to: wall })
-    if (typeof found === "object") onsets.push(...found)
-  }
-  return onsets.reduce<Wall | null>(
-    (last, onset) => (onset <= wall && (last === null || onset > last) ? onset : last),
-    null,
-  )
-}
-
-/** A zone defined in the file (VTIMEZONE), for names the program does not know. */
-function ownZone(name: string, parts: readonly Observance[]): LocalZone {
-  const [first] = [...parts].sort((a, b) => a.start - b.start)
-  const judged = new Map<Wall, { onset: Wall; part: Observance } | null>()
-  const inForce = (wall: Wall): { onset: Wall; part: Observance } | null => {
-    const known = judged.get(wall)
-    if (known !== undefined) return known
-    let found: { onset: Wall; part: Observance } | null = null
-    for (const part of parts) {
-      const onset = lastOnset(part, wall)
-      if (onset !== null && (found === null || onset > found.onset)) found = { onset, part }
-    }
-    judged.set(wall, found)
-    return found
-  }
-  return {
-    name,
-    at: (day, clock) => {
-      const midnight = Date.parse(`${day}T00:00:00Z`)
-      if (Number.isNaN(midnight)) return null
-      const wall = midnight / 60_000 + clock
-      const force = inForce(wall)
-      if (!force) return { minutes: wall - (first?.from ?? 0), gap: false }
-      const { onset, part } = force
-      const gap = part.to > part.from && wall < onset + (part.to - part.from)
-      return { minutes: wall - (gap ? part.from : part.to), gap }
-    },
-  }
-}
+import { MAX_RULE_YEARS, readZone } from "./defined-zone"
+import { instantAt, offsetMinutes, type Wall } from "./wall"
 
 /** A zone name without quotes, escapes and the marks of an address. */
 const plainName = (tzid: string): string =>
@@ -134,14 +67,14 @@ const WINTER_NOON = Date.UTC(2026, 0, 15, 12) / 60_000
 export function zoneFinder(calendars: readonly Component[]): (tzid: string) => LocalZone | null {
   const found = new Map<string, LocalZone | null>()
   const defined = calendars.flatMap(({ children }) => children.filter(({ name }) => name === "VTIMEZONE"))
+  const budget = { years: MAX_RULE_YEARS }
   return (tzid) => {
     const known = found.get(tzid)
     if (known !== undefined) return known
     const own = defined.find((component) => plainName(property(component, "TZID")?.value ?? "") === plainName(tzid))
     const name = knownName(tzid) ?? knownName(property(own ?? EMPTY, "X-LIC-LOCATION")?.value ?? "")
-    const parts = own?.children.slice(0, 200).flatMap((child) => observanceOf(child) ?? []) ?? []
-    const isOwn = parts.length > 0 && (name === null || ABBREVIATION.test(plainName(tzid)))
-    const zone = isOwn ? ownZone(tzid, parts) : name !== null ? knownZone(name) : offsetZone(tzid)
+    const isOwn = own !== undefined && own.children.length > 0 && (name === null || ABBREVIATION.test(plainName(tzid)))
+    const zone = isOwn ? readZone(tzid, own, budget) : name !== null ? knownZone(name) : offsetZone(tzid)
     found.set(tzid, zone)
     return zone
   }
