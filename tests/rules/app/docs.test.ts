@@ -93,7 +93,7 @@ const LIBRARY_SETTINGS = ["HTTPS_PROXY", "NODE_EXTRA_CA_CERTS", "NO_PROXY"]
 test("both settings tables list exactly the environment variables that the code reads", () => {
   const sources = ["app", "components", "lib"].flatMap((folder) => listFiles(folder, /\.(?:tsx?|mjs)$/))
   const variables = [...sources, "bin/huiwu.mjs", "bin/load.mjs", "instrumentation.ts", "proxy.ts"]
-    .filter((file) => !file.startsWith("lib/generated/"))
+    .filter((file) => !file.startsWith("lib/generated/") && file !== "lib/cli/removed-settings.ts")
     .flatMap((file) => read(file).match(/\bHUIWU_[A-Z_]+|(?<=\benv(?:\(\))?\.)[A-Z][A-Z_]+/g) ?? [])
     .filter((name) => !INTERNAL_VARIABLES.includes(name))
   const settings = [...new Set([...variables, ...LIBRARY_SETTINGS])].sort()

@@ -1,33 +1,32 @@
 import { z } from "zod"
+import { moment, perhaps } from "@/lib/kernel/tables/columns"
 import type { AnyRows } from "@/lib/kernel/tables/table"
-import { occasionColumns } from "@/lib/session/tasks/rules/occasion"
-import type { TaskRecord } from "@/lib/session/tasks/schema"
-import { type Announcement, announcement, NOTHING_ANNOUNCED } from "@/lib/session/tasks/schema/announcement"
 import type { EventFile } from "../../schema/file"
 
 // Releases up to 0.5 kept an announcement as marks: words separated by spaces, each with a time in milliseconds.
 
 const writtenMarks = z.record(z.string(), z.number()).catch({})
 type Marks = z.output<typeof writtenMarks>
-type Task = Pick<TaskRecord, "ownerId" | "leaderId" | "assignedAt" | "dueAt">
+type TaskRow = EventFile["tables"]["Task"][number]
 
 const instantOf = (time: number | string | undefined): string | null =>
-  announcement.shape.announcedAt.safeParse(new Date(time ?? Number.NaN).toJSON()).data ?? null
+  moment.schema.safeParse(new Date(time ?? Number.NaN).toJSON()).data ?? null
+const idOf = (text: string | undefined): string | null => perhaps("").schema.safeParse(text).data ?? null
 
-/** The mark for each column that holds the time of a reminder. */
-function reminderMarks({ ownerId, leaderId, assignedAt, dueAt }: Task) {
-  const given = `${ownerId} ${assignedAt}`
+/** An occasion is "event DAY", or a meeting's id with its start in seconds and its room, either of which may be missing. */
+function readOccasion(occasion: string): Partial<TaskRow> {
+  const [first, ...rest] = occasion.split(" ")
+  if (first === "event") return { announcedFirstDay: z.iso.date().safeParse(rest[0]).data ?? null }
+  const seconds = rest.find((part) => /^\d+$/.test(part))
   return {
-    dueSoonRemindedAt: `soon ${given} ${dueAt}`,
-    unacceptedRemindedAt: `unaccepted ${given}`,
-    overdueRemindedAt: `overdue ${given} ${dueAt}`,
-    unacceptedEscalatedAt: `unaccepted ${given} ${leaderId}`,
-    overdueEscalatedAt: `overdue ${given} ${dueAt} ${leaderId}`,
+    announcedMeetingId: idOf(first),
+    announcedMeetingStart: instantOf(Number(seconds) * 1000),
+    announcedRoomId: idOf(rest.find((part) => part !== seconds)),
   }
 }
 
 /** What the marks say of the task's present owner. Marks that cannot be read say nothing. */
-function readMarks(task: Task, marks: Marks): Announcement {
+function readMarks(task: TaskRow, marks: Marks): Partial<TaskRow> {
   const { ownerId, assignedAt, leaderId } = task
   const latest = (prefix: string): { rest: string; at: string | null } | undefined => {
     const [found] = Object.entries(marks)
@@ -35,29 +34,29 @@ function readMarks(task: Task, marks: Marks): Announcement {
       .sort((a, b) => b[1] - a[1])
     return found && { rest: found[0].slice(prefix.length), at: instantOf(found[1]) }
   }
-  const deadline = latest(`due ${ownerId} ${assignedAt} `)
+  const given = `${ownerId} ${assignedAt}`
+  const deadline = latest(`due ${given} `)
   const occasion = latest(`for ${ownerId} `)
   const redo = latest(`redo ${ownerId} `)
-  if (!ownerId || !(deadline ?? occasion)) return NOTHING_ANNOUNCED
+  if (!ownerId || !(deadline ?? occasion)) return {}
   const dueAt = deadline?.rest === "off" ? task.dueAt : instantOf(deadline?.rest)
-  const reminders = Object.entries(reminderMarks({ ...task, dueAt })).map(([name, mark]) => [
-    name,
-    instantOf(marks[mark]),
-  ])
-  const read = announcement.safeParse({
-    ...Object.fromEntries(reminders),
-    ...occasionColumns(occasion?.rest ?? ""),
+  return {
+    ...readOccasion(occasion?.rest ?? ""),
     announcedToId: ownerId,
     announcedAssignedAt: assignedAt,
-    announcedAt: deadline?.at,
+    announcedAt: deadline?.at ?? null,
     announcedDueAt: dueAt,
     announcedCalledOff: deadline?.rest === "off",
+    dueSoonRemindedAt: instantOf(marks[`soon ${given} ${dueAt}`]),
+    unacceptedRemindedAt: instantOf(marks[`unaccepted ${given}`]),
+    overdueRemindedAt: instantOf(marks[`overdue ${given} ${dueAt}`]),
     escalatedToId: leaderId,
-    formerRoomId: redo?.rest,
-    formerDoneAt: redo?.at,
-    movedAfterFinishAt: latest(`moved ${ownerId} `)?.at,
-  })
-  return read.data ?? NOTHING_ANNOUNCED
+    unacceptedEscalatedAt: instantOf(marks[`unaccepted ${given} ${leaderId}`]),
+    overdueEscalatedAt: instantOf(marks[`overdue ${given} ${dueAt} ${leaderId}`]),
+    formerRoomId: idOf(redo?.rest),
+    formerDoneAt: redo?.at ?? null,
+    movedAfterFinishAt: latest(`moved ${ownerId} `)?.at ?? null,
+  }
 }
 
 /** Turns the marks in a task's `told` into its columns, as the database's upgrade does. */
