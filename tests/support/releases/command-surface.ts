@@ -49,7 +49,8 @@ function runObserved(line: string, release: string, surface: Surface): Promise<A
       flags = Object.keys(all)
     },
     schema: (schema, input) => {
-      const [file] = values.find(([, value]) => isDeepStrictEqual(asValidated(value), input)) ?? []
+      const [file] =
+        values.find(([, value]) => [value, asValidated(value)].some((each) => isDeepStrictEqual(each, input))) ?? []
       if (file) addTo(surface, `format of ${file}`, fieldsOf(schema))
       // The first schema after the flags were read is theirs.
       else if (flags.length > 0) {

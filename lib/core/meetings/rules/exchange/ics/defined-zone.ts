@@ -77,7 +77,8 @@ export function readZone(name: string, { children }: Component, budget: { years:
       const wall = Date.parse(`${day}T00:00:00Z`) / 60_000 + clock
       if (Number.isNaN(wall)) return null
       // An hour that is skipped or repeated has the offset before the change (RFC 5545 §3.3.5).
-      const [before, after] = [offsetAt(wall - DAY), offsetAt(wall)]
+      const before = offsetAt(wall - DAY)
+      const after = offsetAt(wall)
       const offset = offsetAt(wall - Math.abs(after - before))
       return { minutes: wall - offset, gap: offset < after }
     },
