@@ -95,7 +95,14 @@ export function lineAt(text: string, wanted: JsonPath): number {
   }
   visit(
     withoutBom(text),
-    { onObjectBegin: onBegin, onArrayBegin: onBegin, onLiteralValue: (_value, ...place) => void onBegin(...place) },
+    {
+      onObjectBegin: onBegin,
+      onArrayBegin: onBegin,
+      // The parser resumes after a value that it has passed over only if it has these.
+      onObjectEnd: () => undefined,
+      onArrayEnd: () => undefined,
+      onLiteralValue: (_value, ...place) => void onBegin(...place),
+    },
     SYNTAX,
   )
   return found
