@@ -9,7 +9,7 @@ import type { History } from "./history"
 const ALWAYS_RIGHT = [
   ...["_prisma_migrations", "ApiChange", "BackupRun", "RegisterEntry"],
   ...["HandMessage.due", "Task.startsAt", "Task.dueAt", "Task.assignedAt", "Task.acceptedAt"],
-  ...["LastReminder", "TaskHelper", ...ANNOUNCEMENT_COLUMNS.map((name) => `Task.${name}`)],
+  ...["LastReminder", "MadePaper", "TaskHelper", ...ANNOUNCEMENT_COLUMNS.map((name) => `Task.${name}`)],
 ]
 /** Seals cover the entries' stored times, and their check codes are kept on paper. A message that is due must stay due. */
 const LEFT_ALONE = ["AuditEntry", "AuditSeal", "OutboxMessage.nextTryAt"]

@@ -19,6 +19,7 @@ export async function incidentFactsOf(eventId: string, tx: Tx = db()): Promise<I
     tx.incident.findMany({
       where: { eventId },
       orderBy: { id: "desc" },
+      omit: { reporterId: true },
       include: { entries: { omit: { photo: true }, orderBy: [{ at: "asc" }, { id: "asc" }] } },
     }),
   ])
@@ -50,9 +51,9 @@ export async function handledIncidents(
   if (mayReadAllLogs(actor, membership)) return new Set(ids)
   if (!mayReadTasks(actor) || ids.length === 0) return new Set()
   const me = await ownPlaceIn(actor, event.id, tx)
-  const reports = await tx.auditEntry.findMany({
-    where: { subjectKind: "incident", subjectId: { in: ids }, action: "incident.create", actorId: actorId(actor) },
-    select: { subjectId: true },
+  const reported = await tx.incident.findMany({
+    where: { id: { in: ids }, reporterId: actorId(actor) },
+    select: { id: true },
   })
   const tasks = await tx.task.findMany({ where: { OR: [{ ownerId: me }, { backupId: me }] }, select: { id: true } })
   const shifts = await tx.dutyShift.findMany({ where: { holderId: me, startsAt: { lte: now } } })
@@ -60,7 +61,7 @@ export async function handledIncidents(
     const { began, ended } = incidentCourse(incident, toMinutes(now))
     const until = ended?.at ?? toMinutes(now)
     return (
-      reports.some(({ subjectId }) => subjectId === incident.id) ||
+      reported.some(({ id }) => id === incident.id) ||
       plans.some(({ title, ownerId, backupId }) => title === incident.title && [ownerId, backupId].includes(me)) ||
       tasks.some(({ id }) => incident.taskIds.includes(id)) ||
       shifts.some(({ startsAt, endsAt }) => toMinutes(startsAt) <= until && toMinutes(endsAt) > began)

@@ -49,14 +49,17 @@ export const incidentTables = {
     authorName: personal(),
     at: instant,
   }),
-  Incident: recordTable({
-    ...inEvent,
-    title: prose(named),
-    place: prose(),
-    planVersion: count,
-    reportMinutes: minutes,
-    taskIds: code(texts),
-  }),
+  Incident: recordTable(
+    {
+      ...inEvent,
+      title: prose(named),
+      place: prose(),
+      planVersion: count,
+      reportMinutes: minutes,
+      taskIds: code(texts),
+    },
+    { internal: "reporterId" },
+  ),
   IncidentEntry: recordTable(
     {
       id,

@@ -1,5 +1,17 @@
-import { account, choice, code, count, frozen, id, inEvent, instant, once, prose } from "@/lib/kernel/tables/columns"
-import { recordTable } from "@/lib/kernel/tables/table"
+import {
+  account,
+  choice,
+  code,
+  count,
+  frozen,
+  id,
+  inEvent,
+  instant,
+  of,
+  once,
+  prose,
+} from "@/lib/kernel/tables/columns"
+import { localTable, recordTable } from "@/lib/kernel/tables/table"
 import { RECORDED_KINDS } from "./schema"
 import { printedFormat } from "./schema/printed"
 
@@ -15,4 +27,5 @@ export const documentTables = {
     userName: account(),
     createdAt: instant,
   }),
+  MadePaper: localTable({ eventId: of("Event") }, { key: ["name"], internal: "name printedAt locale fingerprint" }),
 }

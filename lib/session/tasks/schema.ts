@@ -87,7 +87,7 @@ export const createTaskInput = z.object({
 })
 export type CreateTaskInput = z.output<typeof createTaskInput>
 
-/** How the deadline of a new task was given, and when. `words` is "" for a date from the form. The task's first audit entry keeps it. */
+/** How the deadline of a new task was given, and when. `words` is "" for a date from the form. */
 export const typedDue = z.object({ words: z.string(), at: z.iso.datetime() })
 export type TypedDue = z.output<typeof typedDue>
 

@@ -12,6 +12,7 @@ import {
   inEvent,
   instant,
   instantOf,
+  leftOut,
   moment,
   named,
   of,
@@ -22,7 +23,7 @@ import {
   thisTimeOnly,
 } from "@/lib/kernel/tables/columns"
 import { localTable, planTable, recordTable } from "@/lib/kernel/tables/table"
-import { taskRecord } from "./schema"
+import { taskRecord, typedDue } from "./schema"
 import { announcement } from "./schema/announcement"
 
 const task = taskRecord.shape
@@ -81,9 +82,10 @@ export const taskTables = {
       formerDoneAt: sentAt,
       movedAfterFinishAt: sentAt,
       oneOff: flag,
+      typedDue: leftOut(prose(typedDue.nullable())),
     },
     {
-      internal: "createdAt revision",
+      internal: "createdAt revision assignerId wasReopened cardMoves",
       staysBehind: ({ oneOff }) => oneOff,
       nextTime: ({ ownerId }, { now }) => ({
         status: "OPEN" as const,

@@ -18,6 +18,6 @@ export const lessonTables = {
       form: code(fields.form),
       leadDays: code(fields.leadDays),
     },
-    { unique: [["eventId", "source", "key"]], internal: "taskId" },
+    { unique: [["eventId", "source", "key"]], internal: "taskId keptAt" },
   ),
 }

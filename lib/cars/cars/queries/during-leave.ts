@@ -1,4 +1,3 @@
-import { z } from "zod"
 import { ABSENT } from "@/lib/core/holds/schema"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
@@ -8,13 +7,9 @@ import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { isSame } from "@/lib/kernel/same"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { fallsInLeave } from "../rules/leave"
+import { fallsInLeave, keptLeaveKey } from "../rules/leave"
 import { isLive } from "../rules/rides"
 import type { CarRequest } from "../schema/request"
-
-/** The action under which the log has the dispatcher's decision that a ride stays. */
-export const KEEP_RIDE = "car_request.keep"
-const keptRide = z.object({ startsAt: z.string(), _leaveIds: z.array(z.string()) })
 
 /** Approved leave of a rider, or their absence from the office, by the id of its row. */
 type RiderLeave = { readonly id: string; readonly personId: string; readonly covers: (ride: CarRequest) => boolean }
@@ -74,14 +69,12 @@ export async function undecidedLeave(
   if (rides.length === 0) return new Map()
   const all = (await Promise.all([leaveFromEvents(rides, dayOf(now, zone)), absencesFromOffice(rides, now)])).flat()
   if (all.length === 0) return new Map()
-  const decisions = await db().auditEntry.findMany({
-    where: { subjectKind: "car_request", subjectId: { in: rides.map(({ id }) => id) }, action: KEEP_RIDE },
+  const decisions = await db().carRequest.findMany({
+    where: { id: { in: rides.map(({ id }) => id) } },
+    select: { id: true, keptLeaveKeys: true },
   })
-  const isDecided = (leaveId: string, { id, at }: CarRequest): boolean =>
-    decisions.some(({ subjectId, after }) => {
-      const kept = keptRide.safeParse(after).data
-      return subjectId === id && kept?.startsAt === fromMinutes(at).toISOString() && kept._leaveIds.includes(leaveId)
-    })
+  const isDecided = (leaveId: string, ride: CarRequest): boolean =>
+    decisions.some(({ id, keptLeaveKeys }) => id === ride.id && keptLeaveKeys.includes(keptLeaveKey(leaveId, ride.at)))
   return new Map(
     rides.map((ride) => [
       ride.id,

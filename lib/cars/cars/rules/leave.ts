@@ -11,3 +11,6 @@ export function fallsInLeave(scope: PresenceScope, event: LeftEvent, at: number)
   if (day < event.startsOn || day > event.endsOn || (scope.from === null && isSmallMeeting(event))) return false
   return scopeCovers(scope, fromMinutes(at))
 }
+
+/** Names the decision that a ride stays in spite of this leave. It holds for one time of the ride, `at`, in minutes since the epoch. */
+export const keptLeaveKey = (leaveId: string, at: number): string => `${leaveId} ${at}`

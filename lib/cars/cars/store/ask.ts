@@ -14,12 +14,12 @@ import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayApproveCars, mayChangeRequest, mayDispatch, mayMarkEssential, mayReturn, maySeeTrips } from "../policy"
 import { nameablePersons, placesFor } from "../queries/choices"
-import { KEEP_RIDE } from "../queries/during-leave"
 import { meetingFor, slotsOf } from "../queries/meetings"
 import { requestsOf } from "../queries/requests"
 import { usualPayer } from "../queries/usual-payer"
 import { isOwnRequest } from "../rules/approval"
 import { payerOf } from "../rules/form"
+import { keptLeaveKey } from "../rules/leave"
 import { isBehind, slotKey } from "../rules/meeting"
 import { isLive, whoOf } from "../rules/rides"
 import { journeyOf } from "../rules/wish"
@@ -185,8 +185,10 @@ export const followMeeting = (actor: Actor, input: Seen, now: Date) =>
 /** The dispatcher decides that a ride stays in spite of this leave of its riders. */
 export const keepRide = (actor: Actor, input: Seen, leaveIds: readonly string[]) =>
   withRequest(actor, input, mayDispatch, async (tx, request) => {
-    const after = { startsAt: fromMinutes(request.at).toISOString(), _leaveIds: [...leaveIds] }
-    await writeAudit(tx, actor, { action: KEEP_RIDE, subject: requestSubject(request), after })
+    const keys = leaveIds.map((leaveId) => keptLeaveKey(leaveId, request.at))
+    await tx.carRequest.update({ where: { id: request.id }, data: { keptLeaveKeys: { push: keys } } })
+    const after = { startsAt: fromMinutes(request.at).toISOString() }
+    await writeAudit(tx, actor, { action: "car_request.keep", subject: requestSubject(request), after })
     return accept({ toCall: [] })
   })
 

@@ -13,7 +13,7 @@ import { dutyFactsOf, shiftsOf } from "@/lib/day/duty/queries"
 import { isOffDuty } from "@/lib/day/duty/rules/fit"
 import { dutyPeople } from "@/lib/day/duty/rules/on-duty"
 import type { Actor } from "@/lib/kernel/actor"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -131,6 +131,7 @@ export const reportIncident = (
         planVersion: plan?.version,
         reportMinutes: plan?.reportMinutes ?? USUAL_REPORT_MINUTES,
         taskIds: tasks.map((task) => task.id),
+        reporterId: actorId(actor),
         entries,
       },
     })

@@ -11,6 +11,7 @@ import { titleLines, titleWords } from "@/lib/kernel/official/title"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { aside, runAside } from "@/lib/platform/aside"
+import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { fitColumns } from "../rules/fit-columns"
 import { fitToPrint } from "../rules/fit-to-print"
@@ -74,8 +75,6 @@ export async function handOutReport(
   const mark = report.mark || (gaps.length > 0 ? t("draft") : "")
   const says = madeAs ? fingerprintReport(report, mark) : ""
   if (sameAs && sameAs !== says) return refuse({ code: "nothing_to_print" })
-  const made: Record<string, string> =
-    madeAs && !mark && !sameAs ? { _made: madeAs, _at: now.toISOString(), _locale: locale, _mark: says } : {}
   const names = listed([...(await deadBefore(people)).values()], locale)
   const subtitle = [weekdaysInWords(report.subtitle), names && t("namesDead", { names })].filter(Boolean).join(" · ")
   const printed = t("printed", { time: momentLabel(now, event.zone, locale) })
@@ -103,6 +102,10 @@ export async function handOutReport(
           { ...report, blocks: fitColumns(fitToPrint(report.blocks, locale, t("none")), report), head, gapLines },
           format,
         )
+  if (madeAs && !mark && !sameAs) {
+    const made = { name: madeAs, eventId: event.id, printedAt: now, locale, fingerprint: says }
+    await db().madePaper.upsert({ where: { name: madeAs }, create: made, update: made })
+  }
   await onceMade?.()
   const subject = { kind: "document", id: event.id, title }
   const handedOut: HandedOut = {
@@ -112,7 +115,7 @@ export async function handOutReport(
     people,
     content: report,
     version: version ?? null,
-    facts: { format, ...made },
+    facts: { format },
   }
   const row = { eventId: event.id, meetingId: null, versionNumber: version ?? null, releaseNumber: null }
   if (print && actor.kind === "user")

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import {
@@ -8,46 +8,18 @@ import {
   isPublishedMove,
   netCardMoves,
 } from "../rules/card-moves"
+import { taskCardMoves } from "../schema/card-moves"
 
-const recorded = z.object({
-  _cards: z.array(
-    z.object({
-      card: z.string(),
-      from: z.string().nullable(),
-      to: z.string().nullable(),
-      part: z.number().optional(),
-      isUnpublished: z.literal(true).optional(),
-    }),
-  ),
-})
-
-/** Every move that changes have asked of the automatic tasks, in their order, as their audit entries record them. */
+/** Every move that changes have asked of the automatic tasks, oldest task first. */
 export async function loadCardTaskSteps(eventId: string, tx: Tx): Promise<CardTaskHistory[]> {
   const tasks = await tx.task.findMany({
-    where: { eventId, oneOff: true, area: "cards" },
-    select: { id: true, status: true, doneBy: true },
-  })
-  const entries = await tx.auditEntry.findMany({
-    where: {
-      subjectKind: "task",
-      subjectId: { in: tasks.map(({ id }) => id) },
-      action: { in: ["task.create", "task.update", "task.accept", "task.reopen"] },
-    },
-    select: { subjectId: true, action: true, after: true },
+    where: { eventId, area: "cards", cardMoves: { not: Prisma.DbNull } },
+    select: { id: true, status: true, doneBy: true, cardMoves: true },
     orderBy: { id: "asc" },
   })
-  const untouched = new Set(
-    tasks.filter(({ status, doneBy }) => status === "OPEN" || doneBy === THE_PROGRAM.name).map(({ id }) => id),
-  )
-  const steps = new Map<string, CardTaskHistory["moves"]>()
-  for (const { subjectId, action, after } of entries) {
-    if (action === "task.accept" || action === "task.reopen")
-      steps.set(subjectId, asAcceptedSteps(steps.get(subjectId) ?? []))
-    const moves = recorded.safeParse(after).data?._cards
-    if (moves || action === "task.create") steps.set(subjectId, moves ?? [])
-  }
-  return [...steps].map(([id, own]) => {
-    const moves = untouched.has(id) ? own : asAcceptedSteps(own)
+  return tasks.map(({ id, status, doneBy, cardMoves }) => {
+    const steps = taskCardMoves.parse(cardMoves)
+    const moves = status === "OPEN" || doneBy === THE_PROGRAM.name ? steps : asAcceptedSteps(steps)
     return { id, isUntouched: !moves.some(isAcceptedMove), moves }
   })
 }

@@ -90,13 +90,12 @@ export async function loadTaskCalendar(
 
 type Assigner = { readonly id: string; readonly name: string; readonly email: string | null }
 
-/** The active account that last gave one of these tasks to an owner. Callers check permissions. */
+/** The active account that gave the newest of these tasks to its owner. Callers check permissions. */
 export async function loadAssigner(tasks: readonly Pick<TaskDto, "id">[], tx: Tx = db()): Promise<Assigner | null> {
   const [assigner] = await tx.$queryRaw<Assigner[]>`
-    SELECT account.id, account."displayName" AS name, account.email FROM "AuditEntry" entry JOIN "User" account ON account.id = entry."actorId"
-    WHERE entry."subjectKind" = 'task' AND entry."subjectId" = ANY(${tasks.map(({ id }) => id)}::text[]) AND account."disabledAt" IS NULL
-      AND entry.after->>'ownerId' <> coalesce(entry.before->>'ownerId', '')
-    ORDER BY entry.id DESC LIMIT 1`
+    SELECT account.id, account."displayName" AS name, account.email FROM "Task" task JOIN "User" account ON account.id = task."assignerId"
+    WHERE task.id = ANY(${tasks.map(({ id }) => id)}::text[]) AND account."disabledAt" IS NULL
+    ORDER BY task."assignedAt" DESC NULLS LAST, task.id DESC LIMIT 1`
   return assigner ?? null
 }
 

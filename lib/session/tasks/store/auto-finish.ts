@@ -37,11 +37,11 @@ export async function finishKeyTasks(
     const ids = tasks.filter(({ meetingId }) => done.has(meetingId)).map(({ id }) => id)
     if (ids.length === 0) continue
     await inEventAs(THE_PROGRAM, eventId, mayPlanTasks, async (tx) => {
-      const reopened = await tx.auditEntry.findMany({
-        where: { subjectKind: "task", subjectId: { in: ids }, action: "task.reopen" },
-        select: { subjectId: true },
+      const neverReopened = await tx.task.findMany({
+        where: { id: { in: ids }, wasReopened: false },
+        select: { id: true },
       })
-      const finished = ids.filter((id) => !reopened.some(({ subjectId }) => subjectId === id))
+      const finished = neverReopened.map(({ id }) => id)
       if (finished.length > 0) await finishTasksIn(tx, THE_PROGRAM, eventId, finished, now, result)
       return accept(null)
     })

@@ -191,7 +191,7 @@ export const cardTasks: Responder = {
     const undoneIds = keptIds.parse(kept)
     const tasks = await taskRecords(event.id, tx, undoneIds)
     const open = await loadOpenCardTasks(event.id, tx)
-    // Tasks of earlier releases and of event files have no recorded moves.
+    // A task may have no recorded moves, such as one from an event file.
     const unrecorded = tasks.filter(({ id, status }) => status !== "DONE" && !open.some((task) => task.id === id))
     const drop = unrecorded.map(({ id }) => id)
     const dropped = await writeTasks({ tx, event, tasks, now }, actor, "task.delete", { drop })

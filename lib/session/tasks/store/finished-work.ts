@@ -6,6 +6,7 @@ import { loadTaskStates } from "../queries/fact-source"
 import { asAnnounced, finishedAnnouncement, type TaskState } from "../rules/announced"
 import { announcedOccasion, compareOccasions, parseOccasion } from "../rules/occasion"
 import { type Announcement, NOTHING_ANNOUNCED } from "../schema/announcement"
+import { markReopened } from "./marks"
 
 /** The areas whose work stays behind in the room. */
 const ROOM_AREAS: readonly TaskState["area"][] = ["cards", "equipment", "venue"]
@@ -29,6 +30,7 @@ async function reopen(writing: Writing, task: TaskState, start: Date): Promise<v
   const { tx, event, now } = writing
   const { id } = task
   await writeStatus(writing, task, null)
+  await markReopened(tx, id)
   await recountLeadTimes(tx, event, { only: new Set([id]) })
   const { dueAt } = await tx.task.update({
     where: { id },

@@ -4,6 +4,7 @@ import { closedOf } from "@/lib/core/events/queries/closed"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
+import { markReopened } from "./marks"
 import { finishTasksIn } from "./work"
 
 const NAMED = 3
@@ -58,6 +59,7 @@ export const onStateChange: MeetingStateAnswers["onStateChange"] = async ({
     for (const { id, title, acceptedAt } of ended) {
       const status = acceptedAt ? "ACCEPTED" : "OPEN"
       await tx.task.update({ where: { id }, data: { status, doneAt: null, doneBy: "", revision: { increment: 1 } } })
+      await markReopened(tx, id)
       const subject = { kind: "task", id, title }
       await writeAudit(tx, actor, { eventId: event.id, action: "task.reopen", subject, after: { status } })
     }

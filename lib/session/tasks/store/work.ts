@@ -21,6 +21,7 @@ import { checkResult, mayTakeBack, pictureType, worksOn } from "../rules/task"
 import type { AnswerTaskInput, acceptAllInput, FinishTaskInput, TaskInput, TemplateInput } from "../schema"
 import { TASK_FILE_LIMITS } from "../schema/choices"
 import { storeAnnouncements } from "./announcements"
+import { markCardMovesAccepted, markReopened } from "./marks"
 import { taskWorkerIn } from "./worker"
 
 type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
@@ -44,7 +45,7 @@ async function openTask(
 
 /** A step of the work on a task. `decide` returns null when it is made already. Refuses task_changed. */
 const step = (
-  action: string,
+  action: "task.accept" | "task.finish" | "task.reopen",
   actor: Actor,
   { eventId, taskId: id, given }: AnswerTaskInput,
   decide: (task: Prisma.TaskModel, tx: Tx, isOwner: boolean) => Promise<Outcome<Next | null>>,
@@ -60,6 +61,8 @@ const step = (
       where: { id },
       data: { ...next.value, revision: { increment: 1 } },
     })
+    if (action === "task.accept") await markCardMovesAccepted(tx, [id])
+    if (action === "task.reopen") await markReopened(tx, id)
     if (task.status === "DONE") await recountLeadTimes(tx, event, { only: new Set([id]) })
     await writeAudit(tx, actor, {
       eventId,
@@ -111,6 +114,10 @@ export const acceptOwnTasks = (actor: Actor, { eventId, given }: z.output<typeof
       return refuse({ code: "task_changed" })
     const tasks = await tx.task.updateManyAndReturn({ where, data })
     await markKnownToOwner(tx, tasks, now)
+    await markCardMovesAccepted(
+      tx,
+      tasks.map(({ id }) => id),
+    )
     await writeAudits(
       tx,
       actor,

@@ -161,7 +161,11 @@ export async function writeTasks(
     INSERT INTO "Task" AS old ("eventId", "createdAt", ${columnsOf("")})
     SELECT ${eventId}, ${open.now}::timestamptz, ${columnsOf("")} FROM jsonb_populate_recordset(NULL::"Task", ${JSON.stringify(after)}::jsonb)
     ON CONFLICT (id) DO UPDATE SET (${columnsOf("")}) = (${columnsOf("excluded.")}), revision = old.revision + 1`
-  if (cards) await tx.task.updateMany({ where: { id: { in: [...cards.keys()] } }, data: { oneOff: true } })
+  for (const [id, cardMoves] of cards ?? []) await tx.task.update({ where: { id }, data: { oneOff: true, cardMoves } })
+  if (typed) await tx.task.updateMany({ where: { id: { in: ids } }, data: { typedDue: typed } })
+  const givenIds = after.filter(({ id, ownerId }) => ownerId && ownerId !== old.get(id)?.ownerId).map(({ id }) => id)
+  if (actor.kind === "user" && givenIds.length > 0)
+    await tx.task.updateMany({ where: { id: { in: givenIds } }, data: { assignerId: actor.id } })
   await writeHelpers(tx, after)
   await askToAccept(
     tx,
@@ -176,11 +180,10 @@ export async function writeTasks(
       action,
       subject: { kind: "task", id, title: (is ?? was)?.title ?? "" },
       before: was && pick(was, AUDITED),
-      after: is && { ...pick(is, AUDITED), reason, _typed: typed, _cards: cards?.get(id) },
+      after: is && { ...pick(is, AUDITED), reason },
     }
   })
   await writeAudits(tx, actor, records)
-  // Messages read the moves of cards from the audit rows.
   await announceWritten({ ...open, actor }, announced, ids, isUrgent)
   if (isDerived) return accept(ids.length)
   const before = ids.flatMap((id) => old.get(id) ?? [])

@@ -10,9 +10,8 @@ const UNNAMED = new Set(
   Invitation Vehicle CarRider TripStop VeteranWish MaterialPage MinutesVersion SuggestionIntake SuggestionText SuggestionSigner
   SuggestionPlan SuggestionAssignment ReplyPromise PromiseReport HandlingRequest KeySuggestion HandbookPrint Archive ArchiveAnnex
   MaterialText HotelList StopTick HeardFact QuestionOption ReplyForm RegistrationLink PastedLine
-  ReminderRecipient EventBranding SeriesDate ShiftHolder ShiftHelper Rota Problem AnswerOrigin UnusedReply`.split(
-    /\s+/,
-  ),
+  ReminderRecipient EventBranding SeriesDate ShiftHolder ShiftHelper Rota Problem AnswerOrigin UnusedReply
+  AcceptedHandbookGap MadePaper`.split(/\s+/),
 )
 
 const declared: Tables = TABLES

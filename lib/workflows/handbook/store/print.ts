@@ -13,7 +13,7 @@ import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "@/lib/sessio
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { usualLetterhead } from "@/lib/session/letters/queries"
 import { type Edition, editionFor, printsOf } from "../queries/edition"
-import { acceptedFact, openGaps } from "../queries/open-gaps"
+import { openGaps } from "../queries/open-gaps"
 import { imposed, withFrontPages } from "../rules/booklet"
 import { correctionSentence, timesFirst } from "../rules/erratum"
 import { AREA } from "../rules/layout"
@@ -106,6 +106,11 @@ async function recordPrint(
         data: { ...where, versionNumber: version, rows, userName: actor.name, createdAt: now },
       })
     }
+    if (accepts)
+      await tx.acceptedHandbookGap.createMany({
+        data: edition.gaps.map((gap) => ({ eventId, key: gapsKey([gap]) })),
+        skipDuplicates: true,
+      })
     const subject = { kind: "document", id: eventId, title }
     const people = peopleIn(edition, rows)
     await writeAudit(
@@ -119,7 +124,7 @@ async function recordPrint(
           people,
           content: rows,
           version: version ?? "draft",
-          facts: { format: "pdf", ...(accepts && acceptedFact(edition.gaps)) },
+          facts: { format: "pdf" },
         },
         tx,
       ),

@@ -24,17 +24,13 @@ export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
     kept.map(({ source, cause, text }) => [t(`sources.${source}`), cause, text]),
   )
   const report = { title: t("title"), subtitle: event.title, blocks: [table] }
-  const decided = await db().auditEntry.findFirst({
-    where: { subjectKind: "lesson", subjectId: event.id, action: "lesson.keep" },
-    select: { at: true },
-    orderBy: { id: "desc" },
-  })
+  const { keptAt } = (await db().lesson.aggregate({ where: { eventId: event.id }, _max: { keptAt: true } }))._max
   const file = () => handOutReport(actor, event, { report, people: [] }, input)
   return {
     ...eventPaper(kept.length > 0, event.title, wordsFor(locale, "archive"), {
       key: "lessons",
       kind: "preparation",
-      day: decided ? dayOf(decided.at, event.zone) : event.endsOn,
+      day: keptAt ? dayOf(keptAt, event.zone) : event.endsOn,
       file,
     }),
     missing:

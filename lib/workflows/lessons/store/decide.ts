@@ -35,7 +35,13 @@ export const decideLesson = (actor: Actor, input: Input, when: Moment) =>
       return refuse({ code: "too_many_lessons", most: LESSON_LIMITS.own })
     const kept = "text" in input || input.kept
     const name = { eventId, source, key }
-    const data = { ...pick(worded, ["text", "area", "form", "leadDays"]), kept, cause: known?.cause ?? "", taskId: "" }
+    const data = {
+      ...pick(worded, ["text", "area", "form", "leadDays"]),
+      kept,
+      cause: known?.cause ?? "",
+      taskId: "",
+      ...(kept && { keptAt: when.now }),
+    }
     if (source === "own" && !kept) await tx.lesson.deleteMany({ where: name })
     else await tx.lesson.upsert({ where: { eventId_source_key: name }, create: { ...name, ...data }, update: data })
     const subject = { kind: "lesson", id: eventId, title: data.text }

@@ -63,8 +63,10 @@ test("approving leave from the whole session says that another ride is kept, and
     "APPROVED",
     [],
   ])
+  const steps = await db().step.count()
   accepted(await settleWaiting(organiser, item, NOW))
   expect([await undecided(), await state()]).toEqual([[], "APPROVED"])
+  expect(await db().step.count(), "the decision stands in the way of no undo").toBe(steps)
 
   const later = { requestId, at: toMinutes(at("2027-01-14", "15:00")) }
   accepted(await inTransaction((tx) => changeRequest(tx, organiser, later, NOW)))
