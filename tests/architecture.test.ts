@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { describe, expect, test } from "vitest"
 import { chainFrom, NEEDS } from "./support/architecture/areas"
+import { AUDIT_READERS, readingAuditLog } from "./support/architecture/audit-readers"
 import { LAWS } from "./support/architecture/laws"
 import { OWN_TABLES, withOwnTable } from "./support/architecture/own-tables"
 import { importsOf, modulesOf, readSources } from "./support/architecture/scan"
@@ -63,6 +64,10 @@ describe("the laws of the house", () => {
 
 test("each file that may have its own table still has one", () => {
   expect(withOwnTable(house)).toEqual(expect.arrayContaining(Object.keys(OWN_TABLES)))
+})
+
+test("each file that may read the audit log still does", () => {
+  expect(readingAuditLog(house)).toEqual(expect.arrayContaining(Object.keys(AUDIT_READERS)))
 })
 
 describe("each law notices an offender, and lets the honest one pass", () => {
@@ -195,6 +200,16 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "components/a/b.tsx": copy },
       { "components/a/b.tsx": call },
     ]),
+    [
+      "no feature reads its state from the audit log",
+      { "lib/session/tasks/queries/a.ts": "tx.auditEntry.findMany({ where })" },
+      { "lib/core/audit/queries/a.ts": "tx.auditEntry.findMany({ where })" },
+    ],
+    [
+      "no feature reads its state from the audit log",
+      { "lib/session/tasks/queries/a.ts": 'sql`SELECT 1 FROM "Task" JOIN "AuditEntry" entry ON true`' },
+      { "lib/session/tasks/store/a.ts": 'insertRows("AuditEntry", rows)' },
+    ],
     ["a list of records is a List", { "components/a/b.tsx": "<table>" }, { "components/a/b.tsx": "<List />" }],
     [
       "no file is longer than 300 lines",

@@ -1,4 +1,5 @@
 import { NEEDS } from "./areas"
+import { AUDIT_READERS, readingAuditLog } from "./audit-readers"
 import { functionsOf, unexplainedProps } from "./functions"
 import { vagueNames } from "./names"
 import { secondCopies } from "./one-home"
@@ -208,6 +209,17 @@ const lists: Law = {
       .map((file) => `${file} has its own <table>: use List, or give the reason in own-tables.ts`),
 }
 
+const auditLog: Law = {
+  name: "no feature reads its state from the audit log",
+  broken: (modules) =>
+    readingAuditLog(modules)
+      .filter((file) => !(file in AUDIT_READERS))
+      .map(
+        (file) =>
+          `${file} reads the audit log: store what it needs in a column, or give the reason in audit-readers.ts`,
+      ),
+}
+
 export const LAWS: readonly Law[] = [
   plain,
   layers,
@@ -225,6 +237,7 @@ export const LAWS: readonly Law[] = [
   severities,
   homes,
   lists,
+  auditLog,
   names,
   unused,
   counts,
