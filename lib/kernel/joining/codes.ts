@@ -13,7 +13,7 @@ const LONGEST_PHRASE = 300
 const NUMBER_LABEL = /\bID\b|(?:meeting|webinar) (?:number|no\b)|access code|会议(?:号|号码|编号)?$|入会号/i
 const PASSCODE_WORDS = `(?:(?:zoom|teams|webex|腾讯会议) ?)?(?:numeric )?(?:(?:meeting|webinar|event) )?pass(?:code|word)|(?:会议|入会|参会)?(?:密码|口令)`
 const PASSCODE = new RegExp(
-  String.raw`^(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
+  String.raw`^(?:the )?(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d)|(?: is |[是为] ?)(?=\S*\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
   "iu",
 )
 const NUMBER = /^([^\d+]{1,40}?)[:： ]*(\d[\d -]{7,18}\d)\.?$/u
@@ -21,8 +21,11 @@ const LABELLED_WORD = /^[^\d:：]{1,30}[:：] ?([!-~]{4,64})$/u
 const PHONE_CODE = /^[^\d+]{1,40}\d[\d ]{3,20}#$|^PIN[:：]? ?\d[\d ]{3,20}$/u
 /** An international number, or a national one that dials a code after commas. A label or its country may come first. */
 const PHONE = /^(?:[^\d+:：]{1,30}[:：] ?)?((?:\([A-Z]{2}\) ?)?(?:\+\d[\d ().-]{6}|[\d ().-]{7,20},,\d).*)$/u
-/** Chinese punctuation, and the place between a meeting number and a passcode on one line. */
-const PHRASE_END = new RegExp(String.raw`[，。；]|(?<=\d)[,;/]? (?=${PASSCODE_WORDS})`, "iu")
+/** Chinese punctuation, the place before a passcode that follows a number or a clause, and the end of a passcode of digits in a sentence. */
+const PHRASE_END = new RegExp(
+  String.raw`[，。；]|(?:(?<=\d)[,;/]?|[,;.]) (?=(?:the )?${PASSCODE_WORDS})|(?<=pass(?:code|word)(?::| is)? \d{3,20})[.,;](?: |$)`,
+  "iu",
+)
 
 export const digitsOf = (text: string): string => text.replace(/\D/g, "")
 

@@ -43,8 +43,13 @@ const withoutLinkPasscode = (joinUrl: string): string =>
 /** The passcode that a phone dials after the meeting number. */
 const DIALLED_PASSCODE = /(,,\d+#)([,*]*)\d+#/
 
+/** A passcode of digits where a typed line gives it, perhaps in groups. Beside further digits it is part of another number. */
+const writtenPasscode = (passcode: string): RegExp => new RegExp(`(?<!\\d ?)${[...passcode].join(" ?")}(?! ?\\d)`)
+
 /** A phone can dial only digits. For any other passcode the service makes a code that we cannot know, so the line is of no use. */
-function withDialledPasscode(line: string, passcode: string): string {
+function withDialledPasscode(line: string, former: string, passcode: string): string {
+  const written = /^\d+$/.test(former) && !DIALLED_PASSCODE.test(line) ? writtenPasscode(former) : null
+  if (written?.test(line)) return /^\d+$/.test(passcode) ? line.replace(written, passcode) : ""
   if (!/^\d*$/.test(passcode)) return DIALLED_PASSCODE.test(line) ? "" : line
   return line.replace(DIALLED_PASSCODE, (_, number, pause) => (passcode ? `${number}${pause}${passcode}#` : number))
 }
@@ -57,7 +62,7 @@ export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit
   const isNewPasscode = Boolean(before?.joinPasscode) && details.joinPasscode !== before?.joinPasscode
   if (!isNewPasscode || isRelinked) return details
   if (details.joinDialIn === before?.joinDialIn)
-    details.joinDialIn = withDialledPasscode(details.joinDialIn, details.joinPasscode)
+    details.joinDialIn = withDialledPasscode(details.joinDialIn, before.joinPasscode ?? "", details.joinPasscode)
   return { ...details, joinUrl: withoutLinkPasscode(details.joinUrl) }
 }
 

@@ -100,6 +100,10 @@ test.each([
   ],
   ["+44 7700 900123 Tom", undefined],
   ["Slides at https://example.org/slides Passcode: 602417", "Slides at https://example.org/slides"],
+  ["Bring the accounts. If asked, the passcode is 448812.", "Bring the accounts. If asked"],
+  ["Bring the accounts. Passcode: 448812. Tea first.", "Bring the accounts, Tea first."],
+  ["请着正装，入会密码为0428。", "请着正装"],
+  ["The door passcode is 4711. The passcode is coming.", undefined],
   ["Zoom passcode 602417\nBring lunch", "Bring lunch"],
 ])("of the remarks %j stays %j", (note, rest) => {
   expect(extractJoinDetails(note, URL)?.rest).toBe(rest)
@@ -137,6 +141,15 @@ test.each([
     joinPasscode,
     joinDialIn,
   })
+})
+
+test.each([
+  ["0131 460 1196 then 841 2290 7731, passcode 650 288", "0131 460 1196 then 841 2290 7731, passcode 700100"],
+  ["0131 460 1196, code 650288#", "0131 460 1196, code 700100#"],
+  ["0131 650 288 then 650 2881", "0131 650 288 then 650 2881"],
+])("a new passcode replaces the old one in the typed line %j", (joinDialIn, expected) => {
+  const before = { joinUrl: URL, joinPasscode: "650288", joinDialIn }
+  expect(editJoinDetails(before, { joinPasscode: "700100" }).joinDialIn).toBe(expected)
 })
 
 test("remarks of a meeting without a link stay as they are", () => {

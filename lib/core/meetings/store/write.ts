@@ -1,13 +1,14 @@
 import { addSpeakers } from "@/lib/core/people/store/speakers"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { editJoinDetails, type JoinDetails } from "@/lib/kernel/joining/details"
+import type { JoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { minuteOfDay } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { rewriteCalls } from "../rules/call-text"
 import { scopesOfForm } from "../rules/form-scopes"
 import { callsIn, checkCall } from "../rules/item-calls"
+import { joiningAndTexts } from "../rules/joining-texts"
 import { meetingScopes } from "../rules/meeting-scopes"
 import { slotOf } from "../rules/meeting-time"
 import { proposeFreeSeating } from "../rules/propose"
@@ -100,14 +101,12 @@ export async function checkFields(
     endsAt: asDate(to),
     roomId: texts.roomId,
     otherRoomIds: roomIds.slice(1),
-    ...editJoinDetails(before, texts),
+    ...joiningAndTexts(before, texts),
     layout: texts.layout,
-    description: texts.description ?? before?.description ?? "",
     track: texts.track ?? before?.track ?? "",
     freeSeating: texts.freeSeating ?? before?.freeSeating ?? proposeFreeSeating({ ...texts, from, to }),
     scopeText: rewriteCalls(texts.scopeText),
     chairText: texts.chairText,
-    note: texts.note,
     dress: texts.dress,
     minutes: texts.minutes,
     equipment: [...new Set(texts.equipment)],

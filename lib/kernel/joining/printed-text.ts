@@ -1,0 +1,21 @@
+import { editJoinDetails, filledJoinDetails, type JoinDetails } from "./details"
+import { extractJoinDetails } from "./invitation"
+
+const withoutQuery = (link: string): string => link.replace(/[?#].*/, "")
+
+/**
+ * Takes a meeting's own joining details out of a text that is printed. The link of another meeting stays. `isNewer`: the text was
+ * written after the details, so what it says replaces them. Otherwise it only completes details that agree with it.
+ */
+export function moveJoinDetails(
+  text: string,
+  details: JoinDetails,
+  { isNewer, country }: { readonly isNewer: boolean; readonly country: string },
+): { text: string; details: JoinDetails } {
+  const found = extractJoinDetails(text, "", country) ?? extractJoinDetails(text, details.joinUrl, country)
+  const isOwn = found && ["", withoutQuery(found.details.joinUrl)].includes(withoutQuery(details.joinUrl))
+  if (!isOwn) return { text, details }
+  if (isNewer) return { text: found.rest, details: editJoinDetails(details, filledJoinDetails(found.details)) }
+  const agrees = ["", found.details.joinPasscode].includes(details.joinPasscode)
+  return { text: found.rest, details: agrees ? { ...found.details, ...filledJoinDetails(details) } : details }
+}
