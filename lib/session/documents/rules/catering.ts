@@ -238,7 +238,7 @@ export function cateringList(
   }
 }
 
-/** The plan with everybody added to a meeting whom the draft has there. Seats stay the plan's. */
+/** The plan with everybody added to a meeting whom the draft has there. Who attends online is as in the draft, and seats stay the plan's. */
 export function withLateGuests(plan: Paper["plan"], draft: Paper["plan"]): Paper["plan"] {
   const known = new Set(plan.people.map(({ id }) => id))
   const formerIds = new Set(draft.people.filter(hasLeftList).map(({ id }) => id))
@@ -257,5 +257,9 @@ export function withLateGuests(plan: Paper["plan"], draft: Paper["plan"]): Paper
       ],
     }
   })
-  return { ...plan, meetings, people: [...plan.people, ...draft.people.filter(({ id }) => !known.has(id))] }
+  const online = new Map(draft.people.map(({ id, attendsOnline }) => [id, attendsOnline]))
+  const people = plan.people.map((person) =>
+    online.has(person.id) ? { ...person, attendsOnline: online.get(person.id) } : person,
+  )
+  return { ...plan, meetings, people: [...people, ...draft.people.filter(({ id }) => !known.has(id))] }
 }

@@ -5,7 +5,7 @@ import { CHAIR_RADIUS } from "@/lib/core/venues/rules/floor-plan/name-places"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { renderPdf } from "@/lib/platform/typst"
 import { buildDocument } from "@/lib/session/documents/rules/build"
-import { cateringList, dietBeyondDish } from "@/lib/session/documents/rules/catering"
+import { cateringList, dietBeyondDish, withLateGuests } from "@/lib/session/documents/rules/catering"
 import { chartWays } from "@/lib/session/documents/rules/chart/advice"
 import { looksFor } from "@/lib/session/documents/rules/chart/looks"
 import { findDinner } from "@/lib/session/documents/rules/dinner/dinner"
@@ -316,6 +316,18 @@ describe("what outdates a print", () => {
     )
     expect(changed.map(({ length }) => length)).toEqual(counts)
   })
+})
+
+it("leaves off the caterer's list a guest who attends online in the draft", () => {
+  const plan = { ...dinner.plan, meetings: dinner.plan.meetings.map((meeting) => ({ ...meeting, kind: "MEAL" })) }
+  const draft = { ...plan, people: plan.people.map((person) => ({ ...person, attendsOnline: person.id === "p3" })) }
+  const { people, detailed } = cateringList(
+    { ...dinner, plan: withLateGuests(plan, draft) },
+    "opening",
+    new Map([["p3", { diet: "Vegan", access: "" }]]),
+  )
+  expect(people).toEqual([])
+  expect(detailed.flatMap(({ rows }) => rows.flat())).toContain(NAMES.length - 1)
 })
 
 it("totals the caterer's diets by table", () => {
