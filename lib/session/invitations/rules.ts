@@ -41,7 +41,8 @@ export function invitationWords(
   frame: Pick<MailContent, "locale" | "title" | "button" | "greeting" | "lines">,
   t: Translator<"notices">,
 ): Pick<MailPayload, "subject" | "text" | "content"> {
-  const off = entry.cancelled && !entry.removed ? "cancelled" : "withdrawn"
+  const isExcused = !entry.cancelled && entry.away !== undefined
+  const off = entry.cancelled && !entry.removed ? "cancelled" : isExcused ? "excused" : "withdrawn"
   const on = before ? "updated" : "invited"
   const subject = t(`invitation.${isOff(entry) ? off : on}`, { title: entry.title })
   return wordedMail(subject, { ...frame, heading: subject, body: "", summary: facts.filter(Boolean) })
