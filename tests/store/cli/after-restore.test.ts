@@ -12,12 +12,16 @@ import { passOver } from "@/lib/core/notices/store/outage"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { sendWebhooks } from "@/lib/core/webhooks/store/send"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { clock, followClock } from "@/lib/platform/clock"
 import { db, transaction } from "@/lib/platform/db"
 import { asJob } from "@/lib/platform/running-job"
 import { jobs as mailboxJobs } from "@/lib/session/invitations/store/jobs"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
+import { heldFor } from "@/lib/workflows/restore/queries/held"
+import { askAllToCheck } from "@/lib/workflows/restore/store/ask-all"
+import { catchUpAfterRestore } from "@/lib/workflows/restore/store/catch-up"
 import { firstPeople, queue, queueWebhook, tally } from "@/tests/store/core/channels/queue"
 import { minute, pumpAt, switchOn } from "@/tests/store/core/channels/sending"
 import { startImapServer } from "@/tests/store/core/notices/mail/imap-server"
@@ -135,6 +139,34 @@ it("asks those who were told or who replied after the backup to check, and nobod
   expect(await db().handMessage.findMany()).toMatchObject([
     { participationId: people.周海燕, words: { title: "请核对您的安排" } },
   ])
+})
+
+it("without the replaced database, the administrator can ask everybody who has had a notice, once", async () => {
+  const { admin, readers } = await office()
+  const { eventId, people, organiser } = await smallSession()
+  await db().person.updateMany({ data: { email: "", phone: "" } })
+  for (const name of ["王伟", "李龚"])
+    await db().person.updateMany({ where: { name }, data: { email: `${people[name]}@example.cn` } })
+  const notice = {
+    eventId,
+    kind: "EXPLICIT",
+    authorId: organiser.id,
+    authorName: "",
+    title: "报到须知",
+    body: "",
+    recipients: { create: { participationId: people.王伟 } },
+  }
+  await db().notice.create({ data: notice })
+  const known = { messages: [], activeIds: [], webhooks: [], digests: [], erasures: [] }
+  await catchUpAfterRestore(THE_PROGRAM, { ...known, backupMadeAt: minute(-600), knowsSent: false })
+  expect((await heldFor(admin)).affected).toEqual([])
+
+  expect(await askAllToCheck(organiser, minute(0))).toMatchObject({ refusal: { code: "not_allowed" } })
+  for (const _ of [1, 2]) accepted(await askAllToCheck(admin, minute(0)))
+  expect((await heldFor(admin)).affected).toMatchObject([{ eventId, names: ["王伟"] }])
+  await huiwu("outbox", "discard-old")
+  await pumpAt(minute(5))
+  expect(readers()).toEqual([`${people.王伟}@example.cn`])
 })
 
 it.each([

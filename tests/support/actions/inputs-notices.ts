@@ -54,6 +54,7 @@ export const noticeInputs: Record<string, Trial> = {
   tryLetterAction: { input: letter, mayRefuse },
   saveChannelAction: { input: { kind: "feishu", account: "app", secret: "secret" } },
   resumeSendingAction: { input: { decision: "send" }, mayRefuse: ["nothing_held"] },
+  askAllToCheckAction: { input: {}, mayRefuse: ["nothing_held"] },
   chooseBackupFolderAction: { input: { folder: "" } },
   testChannelAction: { input: { kind: "sms", to: "13900000000" }, mayRefuse: ["channel_off"] },
 }

@@ -1,9 +1,8 @@
-import { addMilliseconds } from "date-fns"
 import { markSent } from "@/lib/core/notices/store/settle"
 import { type SystemActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { SENDING_CHANNELS, type SendingChannel } from "@/lib/kernel/channels"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { formerPlaces } from "@/lib/workflows/privacy/queries/former-places"
 import { eraseByRule } from "@/lib/workflows/privacy/store/erase"
 import type { KnownBeforeRestore } from "../schema"
@@ -90,6 +89,6 @@ export async function catchUpAfterRestore(
   const restoredAt = clock.now()
   await db().restoreHold.update({ where, data: { ...done, restoredAt } })
   const affected = new Set([...sentLater.flatMap(({ readerId }) => readerId ?? []), ...known.activeIds])
-  await tellOfLoss([...affected], backupMadeAt, addMilliseconds(restoredAt, 1))
+  await transaction((tx) => tellOfLoss(tx, { id: { in: [...affected] } }, { backupMadeAt, restoredAt }, restoredAt))
   return done
 }

@@ -12,7 +12,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { heldFor } from "@/lib/workflows/restore/queries/held"
 import { DECISIONS } from "@/lib/workflows/restore/schema"
-import { resumeSendingAction } from "../actions"
+import { askAllToCheckAction, resumeSendingAction } from "../actions"
 
 const COLUMNS = ["subject", "channel", "count", "written", "origin"] as const
 
@@ -63,6 +63,19 @@ export default async function AfterRestorePage() {
             ))}
           </div>
         </Callout>
+        {backlog.knowsSent || backlog.affected.length > 0 ? null : (
+          <Panel title={t("restore.affected.title")} padded>
+            <p className="mt-0 text-ink-2">{t("restore.askAll.why")}</p>
+            <FormDialog
+              label={t("restore.askAll.label")}
+              tone="primary"
+              lead={t("restore.askAll.effect")}
+              submit={t("restore.askAll.submit")}
+              action={askAllToCheckAction}
+              fixed={{}}
+            />
+          </Panel>
+        )}
         {backlog.affected.length > 0 ? (
           <Panel title={t("restore.affected.title")} padded>
             <p className="mt-0 text-ink-2">{t("restore.affected.lead")}</p>
