@@ -93,6 +93,9 @@ export async function StalePanel({ eventId, zone, version, sheet, small }: Props
           })}
         </ul>
       ) : null}
+      {cards.ordered ? (
+        <p className="m-0 border-line-2 border-b px-4 py-2 text-[14px] text-ink-2">{t("reprint.untilDone")}</p>
+      ) : null}
       {lines.length > 0 ? (
         <ol className="m-0 list-none p-0">
           {lines.slice(0, LISTED).map((line, index) => (
