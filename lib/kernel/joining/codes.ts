@@ -11,9 +11,9 @@ export type Code = { readonly kind: Kind; readonly value: string; readonly phras
 const LONGEST_PHRASE = 300
 
 const NUMBER_LABEL = /\bID\b|(?:meeting|webinar) (?:number|no\b)|access code|会议(?:号|号码|编号)?$|入会号/i
-const PASSCODE_WORDS = `(?:(?:zoom|teams|webex|腾讯会议) ?)?(?:numeric )?(?:(?:meeting|webinar|event) )?pass(?:code|word)|(?:会议|入会|参会)?(?:密码|口令)`
+const PASSCODE_WORDS = `(?:(?:zoom|teams|webex|腾讯会议) ?)?(?:numeric )?(?:(?:meeting|webinar|event) )?(?:pass(?:code|word)|pwd?\\b)|(?:会议|入会|参会)?(?:密码|口令)`
 const PASSCODE = new RegExp(
-  String.raw`^(?:the )?(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d)|(?: is |[是为] ?)(?=\S*\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
+  String.raw`^(?:the )?(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d)|(?: is | ?[=–-] | |[是为] ?)(?=\S*\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
   "iu",
 )
 const NUMBER = /^([^\d+]{1,40}?)[:： ]*(\d[\d -]{7,18}\d)\.?$/u

@@ -12,7 +12,8 @@ export function moveJoinDetails(
   details: JoinDetails,
   { isNewer, country }: { readonly isNewer: boolean; readonly country: string },
 ): { text: string; details: JoinDetails } {
-  const found = extractJoinDetails(text, "", country) ?? extractJoinDetails(text, details.joinUrl, country)
+  const alone = extractJoinDetails(text, "", country)
+  const found = alone?.details.joinUrl ? alone : extractJoinDetails(text, details.joinUrl, country)
   const isOwn = found && ["", withoutQuery(found.details.joinUrl)].includes(withoutQuery(details.joinUrl))
   if (!isOwn) return { text, details }
   if (isNewer) return { text: found.rest, details: editJoinDetails(details, filledJoinDetails(found.details)) }

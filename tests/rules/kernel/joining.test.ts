@@ -152,6 +152,19 @@ test.each([
   expect(editJoinDetails(before, { joinPasscode: "700100" }).joinDialIn).toBe(expected)
 })
 
+test.each([
+  ["LINK pw Heron42", "Heron42", ""],
+  ["LINK (code is Ochre88)", "code is Ochre88", ""],
+  ["Tencent 512-334-908 / 6621 LINK", "Tencent 512-334-908 / 6621", ""],
+  ["Bring the roving mic\nLINK\nPassword - Finch19", "Finch19", "Bring the roving mic"],
+  ["Teams - ID 312 456 789 012, passcode xY7kQ2 (link to follow)", "xY7kQ2 (link to follow)", ""],
+  ["LINK opens at 09:30 on 18/03/2027", "", "opens at 09:30 on 18/03/2027"],
+  ["LINK bring your papers", "", "bring your papers"],
+])("the jotted %j gives the passcode %j, and loses no other word", (note, joinPasscode, rest) => {
+  const found = extractJoinDetails(note.replace("LINK", "https://us02web.zoom.us/j/84599887766"), "")
+  expect(found).toMatchObject({ details: { joinPasscode }, rest })
+})
+
 test("remarks of a meeting without a link stay as they are", () => {
   expect(extractJoinDetails("Password: 1234", "")).toBeNull()
 })

@@ -42,3 +42,25 @@ test.each([
     expect((await seenSchedule(actor, eventId, withCode("880315"))).counts).toMatchObject({ unchanged: 1 })
   },
 )
+
+test.each([
+  [
+    "Zoom link,Meeting ID,Passcode",
+    `${LINK},866 5544 3322,Wren555`,
+    { joinNumber: "866 5544 3322", joinPasscode: "Wren555" },
+  ],
+  ["会议链接,会议号,会议密码", `${LINK},,0428`, { joinPasscode: "0428" }],
+  ["Room", `Zoom ${LINK}`, { roomId: null }],
+])(
+  "the columns %s fill the joining details, and are not kept for all staff to read",
+  async (headings, cells, expected) => {
+    const { eventId, actor } = await event()
+    const bytes = Buffer.from(`Date,Time,Title,${headings}\n2027-01-12,9:00-10:00,Annual meeting,${cells}`)
+    accepted(await takeSchedule(actor, eventId, { name: "programme.csv", bytes }))
+    expect(await db().meeting.findFirstOrThrow({ where: { eventId } })).toMatchObject({
+      ...expected,
+      joinUrl: LINK,
+      keptColumns: [],
+    })
+  },
+)

@@ -11,10 +11,12 @@ type Texts = { readonly description: string; readonly note: string }
 export function splitInvitation(texts: Texts): Texts & { readonly joining?: JoinDetails } {
   const { country } = officeProfile()
   const inNote = extractJoinDetails(texts.note, "", country)
-  const inDescription =
-    extractJoinDetails(texts.description, "", country) ??
-    extractJoinDetails(texts.description, inNote?.details.joinUrl ?? "", country)
-  const joining = (inDescription ?? inNote)?.details
+  const alone = extractJoinDetails(texts.description, "", country)
+  const inDescription = alone?.details.joinUrl
+    ? alone
+    : extractJoinDetails(texts.description, inNote?.details.joinUrl ?? "", country)
+  const joining =
+    [inDescription, inNote].find((found) => found?.details.joinUrl)?.details ?? (inDescription ?? inNote)?.details
   return {
     description: inDescription?.rest ?? texts.description,
     note: inNote?.rest ?? texts.note,

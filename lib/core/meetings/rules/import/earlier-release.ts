@@ -1,5 +1,6 @@
 import { Vocabulary } from "@/lib/core/imports/rules/headings"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import { JOIN_FIELDS } from "@/lib/kernel/joining/details"
 import type { MeetingPlan } from "../../schema"
 import { kindFromWords } from "../../schema/kinds"
 import type { ImportedMeeting } from "./by-hand"
@@ -26,7 +27,9 @@ const HEADINGS = new Vocabulary({ columns: SCHEDULE_COLUMNS, main: "title" })
 export const withoutNewFields = (kept: KeptColumns, columns: ReadonlySet<string> | undefined): KeptColumns =>
   kept.filter(
     ({ heading }) =>
-      !HEADINGS.fieldsOf(heading).some((field) => ["track", "description"].includes(field) && columns?.has(field)),
+      !HEADINGS.fieldsOf(heading).some(
+        (field) => ["track", "description", ...JOIN_FIELDS].includes(field) && columns?.has(field),
+      ),
   )
 
 /** A stored "Workshop" keeps its value, although that word now names a kind. */

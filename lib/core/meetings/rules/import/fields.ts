@@ -147,6 +147,16 @@ export const SCHEDULE_COLUMNS = {
     kind: written("any text", { join: (...cells) => [...new Set(cells.map(textOf))].join("\n") }),
     several: true,
   },
+  joinUrl: {
+    headings:
+      "会议链接|入会链接|参会链接|线上参会方式|Join link|Joining link|Meeting link|Zoom link|Teams link|Online link|Joining details",
+    kind: written("a link, or a whole invitation"),
+  },
+  joinNumber: {
+    headings: "会议号|入会号|Meeting ID|Zoom ID",
+    kind: written("six or more digits", { fits: (cell) => cell.replace(/\D/g, "").length >= 6 }),
+  },
+  joinPasscode: { headings: "会议密码|入会密码|密码|Passcode|Password|Meeting password", kind: text },
   dress: { headings: "着装|着装要求|Dress|Dress code", kind: text },
   state: { headings: "状态|会议状态|预定状态|日程状态|State|Status", kind: written("已取消 leaves the row out") },
 } as const satisfies Columns<SheetContext>

@@ -2,13 +2,11 @@ import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
-import { LONGEST_INVITATION } from "@/lib/kernel/joining/invitation"
 import { enumerated } from "@/lib/kernel/listed"
 import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { LONGEST_AGENDA_ITEM, LONGEST_DESCRIPTION, LONGEST_TRACK, MOST_AGENDA_ITEMS } from "../../schema"
 import { type KindNames, kindFromWords, kindOfTitle } from "../../schema/kinds"
-import { splitInvitation } from "../exchange/invitation"
 import { roomsIn } from "../places"
 import type { ScopeRoster } from "../scope"
 import { agendaIn, reportersIn } from "./agenda"
@@ -17,6 +15,7 @@ import type { DaySense, GivenDays } from "./day-sense"
 import { delegationsOfRow, titleOfDelegation } from "./each-delegation"
 import type { ScheduleField } from "./fields"
 import { findRoom } from "./find-room"
+import { takeJoiningCells } from "./row-joining"
 import type { MeetingRecord } from "./row-parts"
 import { listedNames, readPeople, tellPeople } from "./row-people"
 import type { Tell, TimeContext } from "./row-reader"
@@ -110,16 +109,6 @@ function timeOutOfTitle(cells: SheetRecord["cells"], read: WhenReader): SheetRec
   return found ? { ...cells, time: found.time, title: found.rest } : cells
 }
 
-/** An invitation is read by its lines, so it is taken out before the remarks lose theirs. */
-function invitationOutOfTexts(cells: SheetRecord["cells"]): Pick<SheetRecord, "cells"> & Pick<Draft, "joining"> {
-  const plain = (cell: Cell | undefined): string =>
-    typeof cell === "string" && cell.length <= LONGEST_INVITATION ? cell : ""
-  const texts = { note: plain(cells.note), description: plain(cells.description) }
-  const { joining, note, description } = splitInvitation(texts)
-  if (!joining) return { cells }
-  return { cells: { ...cells, ...(texts.note && { note }), ...(texts.description && { description }) }, joining }
-}
-
 /** A description keeps its lines. One that is too long does not cost the session its place in the programme. */
 function descriptionIn(cell: Cell | undefined, tell: Tell): string {
   if (isFormula(cell)) tell("formula_unread", "description", { value: cell.text.slice(0, 60) })
@@ -156,7 +145,7 @@ export function readScheduleRow(
 ): RowRead {
   let bad = false
   let isDeclined = false
-  const { cells, joining } = invitationOutOfTexts(timeOutOfTitle(written.cells, read))
+  const { cells, joining } = takeJoiningCells(timeOutOfTitle(written.cells, read))
   const record = { ...written, cells }
   const place = placeOf(record, sheet)
   const tell: Tell = (code, field, data = {}, severity = "error") => {
