@@ -100,6 +100,10 @@ export class AnswerImport {
       named.map((entry) => {
         const party = splitParty(entry)
         const read = reader.read(entry, party?.length)
+        if (read.attendsOnline !== undefined && !entry.row.hasColumn("attendsOnline")) {
+          entry.values.attendsOnline = read.attendsOnline
+          entry.given.add("attendsOnline")
+        }
         if (groupHeading && entry.row.hasColumn("groupName")) {
           read.party = entry.values.groupName
           entry.values.groupName = ""

@@ -1,4 +1,5 @@
 import { type Doubt, joinChosen, KEEP, type Option, splitChosen } from "@/lib/core/imports/schema/preview"
+import { isOnline } from "@/lib/core/meetings/rules/places"
 import { DECLINES, lettersOf } from "@/lib/core/meetings/rules/sign-ups"
 import type { Entry } from "@/lib/core/people/rules/import/entry"
 import { readGuests } from "@/lib/core/people/rules/import/party"
@@ -15,6 +16,7 @@ import { readMeals } from "./meals"
 /** What one row says. What its file has no column for is undefined. `answers`: labels or texts, by heading. */
 export type RowAnswers = {
   reply?: Reply
+  attendsOnline?: boolean
   absentDays?: string[]
   guests?: string[]
   /** The value that they share with those who sit with them. */
@@ -37,11 +39,16 @@ const word =
 const UNDECIDED =
   /^(?:no reply|pending|maybe|tb[acd]|not (?:sure|yet)|invited|(?:un|not )paid|awaiting.*|wait.*|未回复|待.*|未(?:支付|付款|缴费))$/i
 
+const ONLINE = "online"
+const IN_PERSON = /^(?:in.person|on.?site|现场|线下)(?:参[会加])?$/i
+
 function replyMeaning(text: string): Meaning {
+  const options = [...REPLIES.map(word("reply")), word("meanings")(ONLINE)]
+  if (isOnline(text) || IN_PERSON.test(text)) return { options, assumed: isOnline(text) ? ONLINE : "COMING" }
   const { gone = [], unknown = [] } = readRegistrationStates("RSVP", [text, "yes"], []) ?? {}
   const isAway = gone.includes(text) || /[请病事公]假/u.test(text)
   const assumed = UNDECIDED.test(text) ? "NONE" : isAway ? "DECLINED" : unknown.includes(text) ? undefined : "COMING"
-  return { options: REPLIES.map(word("reply")), assumed }
+  return { options, assumed }
 }
 
 const WITH_GUEST =
@@ -106,10 +113,15 @@ export class ValueReader {
   /** By heading, the labels that its values can mean. */
   readonly #labels = new Map<string, string[]>()
 
+  /** The headings of the columns of replies in which somebody comes online. */
+  readonly #namesOnline: ReadonlySet<string>
+
   constructor(
     private readonly columns: readonly AnswerColumn[],
     private readonly event: EventAsks,
   ) {
+    const online = columns.filter(({ use, texts }) => use === "reply" && texts.some(isOnline))
+    this.#namesOnline = new Set(online.map(({ heading }) => heading))
     for (const column of columns.filter(({ use }) => use === "CHOICE" || use === "MEAL"))
       this.#labels.set(column.heading, labelsOf(column, columns))
   }
@@ -206,7 +218,11 @@ export class ValueReader {
         if (answer === "withGuest") read.guestAt = heading
       }
       if (use === "reply") {
-        const answer = text === "" ? "NONE" : this.#ask(entry, heading, text, () => replyMeaning(text))
+        const meant = text === "" ? "NONE" : this.#ask(entry, heading, text, () => replyMeaning(text))
+        const answer = meant === ONLINE ? "COMING" : meant
+        // Beside those who come online, any other yes is for the room.
+        if (answer === "COMING" && (meant === ONLINE || IN_PERSON.test(text) || this.#namesOnline.has(heading)))
+          read.attendsOnline = meant === ONLINE
         // Of several columns, a no goes before a yes.
         read.reply = (["DECLINED", "COMING", "NONE"] as const).find((reply) => reply === answer || reply === read.reply)
       }
