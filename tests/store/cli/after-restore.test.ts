@@ -141,7 +141,7 @@ it("asks those who were told or who replied after the backup to check, and nobod
   ])
 })
 
-it("without the replaced database, the administrator can ask everybody who has had a notice, once", async () => {
+it("without the replaced database, the administrator can ask everybody who has had a notice", async () => {
   const { admin, readers } = await office()
   const { eventId, people, organiser } = await smallSession()
   await db().person.updateMany({ data: { email: "", phone: "" } })
@@ -157,6 +157,11 @@ it("without the replaced database, the administrator can ask everybody who has h
     recipients: { create: { participationId: people.王伟 } },
   }
   await db().notice.create({ data: notice })
+  const { id: meetingId } = await db().meeting.findFirstOrThrow({ where: { eventId } })
+  const sent = { eventId, meetingId, email: "", sequence: 1, cancelled: false, timing: "", wording: "" }
+  await db().invitation.createMany({
+    data: ["王伟", "李龚"].map((id) => ({ ...sent, id, participationId: people[id] })),
+  })
   const known = { messages: [], activeIds: [], webhooks: [], digests: [], erasures: [] }
   await catchUpAfterRestore(THE_PROGRAM, { ...known, backupMadeAt: minute(-600), knowsSent: false })
   expect((await heldFor(admin)).affected).toEqual([])
@@ -164,6 +169,8 @@ it("without the replaced database, the administrator can ask everybody who has h
   expect(await askAllToCheck(organiser, minute(0))).toMatchObject({ refusal: { code: "not_allowed" } })
   for (const _ of [1, 2]) accepted(await askAllToCheck(admin, minute(0)))
   expect((await heldFor(admin)).affected).toMatchObject([{ eventId, names: ["王伟"] }])
+  // The calendar of 王伟 may hold updates that the backup lacks.
+  expect(await db().invitation.findMany({ where: { sequence: { gt: 100 } } })).toMatchObject([{ id: "王伟" }])
   await huiwu("outbox", "discard-old")
   await pumpAt(minute(5))
   expect(readers()).toEqual([`${people.王伟}@example.cn`])

@@ -13,12 +13,13 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { skipSequences } from "@/lib/session/invitations/store/skip-sequences"
 import { LOSS_ROUND } from "../schema"
 
 /**
  * Asks these participants to check their page, because the backup may lack what they were told or entered. It does not announce the
- * restored details: the organisers may be about to enter the lost ones again. A person gets one message, for the first of their events
- * that is not over.
+ * restored details: the organisers may be about to enter the lost ones again. A person gets a message for each of their events
+ * that is not over, and one for all dates of series.
  */
 export async function tellOfLoss(
   tx: Tx,
@@ -29,13 +30,19 @@ export async function tellOfLoss(
   const current = { archivedAt: null, OR: [{ id: OFFICE_ID }, { endsOn: { gte: dayAfter(dayOf(now, "UTC"), -1) } }] }
   const places = await tx.participation.findMany({
     where: { AND: who, event: current, person: { death: null } },
-    select: { id: true, eventId: true },
+    select: { id: true, eventId: true, event: { select: { seriesDate: { select: { eventId: true } } } } },
     orderBy: [{ event: { startsOn: "asc" } }, { id: "asc" }],
   })
+  await skipSequences(
+    tx,
+    places.map(({ id }) => id),
+  )
   // What was written up to the restore counts as the backup's.
   const writtenAt = max([now, addMilliseconds(restoredAt, 1)])
-  tellOnce(tx)
-  for (const [eventId, own] of groupedBy(places, (place) => place.eventId)) {
+  const inSeries = ({ event }: (typeof places)[number]): boolean => event.seriesDate !== null
+  const seriesLast = places.toSorted((a, b) => Number(inSeries(a)) - Number(inSeries(b)))
+  for (const [eventId, own] of groupedBy(seriesLast, (place) => place.eventId)) {
+    if (own.some(inSeries)) tellOnce(tx)
     const event = (await eventFor(THE_PROGRAM, eventId, tx))?.event
     const isOffice = eventId === OFFICE_ID
     if (!event || (!isOffice && event.endsOn < dayOf(now, event.zone))) continue

@@ -40,7 +40,7 @@ export default async function AfterRestorePage() {
       <PageHead title={t("restore.page")} lead={t("restore.backup", { time: moment(backlog.backupMadeAt) })} />
       <div className="flex flex-col gap-4">
         <Callout tone="amber" title={t("restore.title")}>
-          <ul className="mt-0 mb-3 list-disc pl-5">
+          <ul className="m-0 list-disc pl-5">
             <li>
               {backlog.knowsSent ? t("restore.alreadySent", { count: backlog.alreadySent }) : t("restore.sentUnknown")}
             </li>
@@ -50,22 +50,10 @@ export default async function AfterRestorePage() {
             <li>{t("restore.erasedAgain", { count: backlog.erasedAgain })}</li>
             <li>{t("restore.checkAccess")}</li>
           </ul>
-          <div className="flex flex-wrap gap-2">
-            {DECISIONS.map((decision) => (
-              <FormDialog
-                key={decision}
-                label={t(`restore.decisions.${decision}`)}
-                lead={t(`restore.effects.${decision}`)}
-                submit={t("restore.resume")}
-                action={resumeSendingAction}
-                fixed={{ decision }}
-              />
-            ))}
-          </div>
         </Callout>
         {backlog.knowsSent || backlog.affected.length > 0 ? null : (
           <Panel title={t("restore.affected.title")} padded>
-            <p className="mt-0 text-ink-2">{t("restore.askAll.why")}</p>
+            <p className="mt-0 mb-3 text-ink-2">{t("restore.askAll.why")}</p>
             <FormDialog
               label={t("restore.askAll.label")}
               tone="primary"
@@ -78,7 +66,7 @@ export default async function AfterRestorePage() {
         )}
         {backlog.affected.length > 0 ? (
           <Panel title={t("restore.affected.title")} padded>
-            <p className="mt-0 text-ink-2">{t("restore.affected.lead")}</p>
+            <p className="mt-0 mb-3 text-ink-2">{t("restore.affected.lead")}</p>
             <dl className="m-0 flex flex-col gap-3">
               {backlog.affected.map(({ eventId, title, names }) => (
                 <div key={eventId}>
@@ -89,6 +77,18 @@ export default async function AfterRestorePage() {
             </dl>
           </Panel>
         ) : null}
+        <div className="flex flex-wrap gap-2">
+          {DECISIONS.map((decision) => (
+            <FormDialog
+              key={decision}
+              label={t(`restore.decisions.${decision}`)}
+              lead={t(`restore.effects.${decision}`)}
+              submit={t("restore.resume")}
+              action={resumeSendingAction}
+              fixed={{ decision }}
+            />
+          ))}
+        </div>
         <Panel title={waiting}>
           <List
             label={waiting}
