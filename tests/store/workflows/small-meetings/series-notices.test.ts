@@ -187,12 +187,12 @@ test("a cancellation carries the calendar from the moment it is saved", async ()
   expect(waiting.map(({ kind, payload }) => [kind, Boolean(payload.calendar)])).toEqual(Array(3).fill(["notice", true]))
 })
 
-test("a new link is a new version of the entry for those who attend online", async () => {
+test("a new link is a new version of the entry, also for those in the room", async () => {
   const { sentSeries, edit, on, deliver, people } = await weeklyOffice()
   await sentSeries({ rule: "", joinUrl: "https://video.invalid/a", onlineIds: [people.Bob] })
   accepted(await edit(await on("2027-03-01"), "one", { joinUrl: "https://video.invalid/b" }))
   const sequences = (await deliver()).map(({ name, calendar }) => `${name} ${calendar.sequence}`)
-  expect(sequences.sort()).toEqual(["Ann 0", "Bob 1", "Cy 0"])
+  expect(sequences.sort()).toEqual(["Ann 1", "Bob 1", "Cy 1"])
 })
 
 test.each([
