@@ -163,7 +163,12 @@ export async function writeTasks(
     ON CONFLICT (id) DO UPDATE SET (${columnsOf("")}) = (${columnsOf("excluded.")}), revision = old.revision + 1`
   for (const [id, cardMoves] of cards ?? []) await tx.task.update({ where: { id }, data: { oneOff: true, cardMoves } })
   if (typed) await tx.task.updateMany({ where: { id: { in: ids } }, data: { typedDue: typed } })
-  const givenIds = after.filter(({ id, ownerId }) => ownerId && ownerId !== old.get(id)?.ownerId).map(({ id }) => id)
+  // A deleted task comes back with its assigner.
+  const givenIds = after
+    .filter(
+      ({ id, ownerId }) => ownerId && ownerId !== old.get(id)?.ownerId && (old.has(id) || action !== "task.restore"),
+    )
+    .map(({ id }) => id)
   if (actor.kind === "user" && givenIds.length > 0)
     await tx.task.updateMany({ where: { id: { in: givenIds } }, data: { assignerId: actor.id } })
   await writeHelpers(tx, after)
