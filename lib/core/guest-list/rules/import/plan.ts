@@ -71,6 +71,13 @@ const readPlaceholders = (entries: readonly Entry[], reader: ValueReader): [Entr
       return [entry, { reply, absentDays, answers, party }]
     })
 
+/** A reply says who attends online, unless the file has a column for that. */
+function takeOnlineReply(entry: Entry, { attendsOnline }: RowAnswers): void {
+  if (attendsOnline === undefined || entry.row.hasColumn("attendsOnline")) return
+  entry.values.attendsOnline = attendsOnline
+  entry.given.add("attendsOnline")
+}
+
 /** Reads the further columns of a file as answers. Made before the people are planned, because a row with an open question waits. */
 export class AnswerImport {
   readonly #columns: AnswerColumn[]
@@ -100,10 +107,7 @@ export class AnswerImport {
       named.map((entry) => {
         const party = splitParty(entry)
         const read = reader.read(entry, party?.length)
-        if (read.attendsOnline !== undefined && !entry.row.hasColumn("attendsOnline")) {
-          entry.values.attendsOnline = read.attendsOnline
-          entry.given.add("attendsOnline")
-        }
+        takeOnlineReply(entry, read)
         if (groupHeading && entry.row.hasColumn("groupName")) {
           read.party = entry.values.groupName
           entry.values.groupName = ""

@@ -5,6 +5,7 @@ import type { Entry } from "@/lib/core/people/rules/import/entry"
 import { readGuests } from "@/lib/core/people/rules/import/party"
 import { readRegistrationStates } from "@/lib/core/people/rules/import/registration-states"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { oncePer } from "@/lib/kernel/recent"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { GUEST_LIST_LIMITS, NO, REPLIES, type Reply, YES } from "../../schema"
@@ -41,6 +42,12 @@ const UNDECIDED =
 
 const ONLINE = "online"
 const IN_PERSON = /^(?:in.person|on.?site|现场|线下)(?:参[会加])?$/i
+
+/** Whether a yes is for online. Undefined if its column does not tell: beside those who come online, any other yes is for the room. */
+function isOnlineReply(meant: string | undefined, text: string, column: AnswerColumn): boolean | undefined {
+  return meant === ONLINE || (IN_PERSON.test(text) || namesOnline(column) ? false : undefined)
+}
+const namesOnline = oncePer(({ texts }: AnswerColumn) => texts.some(isOnline))
 
 function replyMeaning(text: string): Meaning {
   const options = [...REPLIES.map(word("reply")), word("meanings")(ONLINE)]
@@ -113,15 +120,10 @@ export class ValueReader {
   /** By heading, the labels that its values can mean. */
   readonly #labels = new Map<string, string[]>()
 
-  /** The headings of the columns of replies in which somebody comes online. */
-  readonly #namesOnline: ReadonlySet<string>
-
   constructor(
     private readonly columns: readonly AnswerColumn[],
     private readonly event: EventAsks,
   ) {
-    const online = columns.filter(({ use, texts }) => use === "reply" && texts.some(isOnline))
-    this.#namesOnline = new Set(online.map(({ heading }) => heading))
     for (const column of columns.filter(({ use }) => use === "CHOICE" || use === "MEAL"))
       this.#labels.set(column.heading, labelsOf(column, columns))
   }
@@ -220,9 +222,7 @@ export class ValueReader {
       if (use === "reply") {
         const meant = text === "" ? "NONE" : this.#ask(entry, heading, text, () => replyMeaning(text))
         const answer = meant === ONLINE ? "COMING" : meant
-        // Beside those who come online, any other yes is for the room.
-        if (answer === "COMING" && (meant === ONLINE || IN_PERSON.test(text) || this.#namesOnline.has(heading)))
-          read.attendsOnline = meant === ONLINE
+        if (answer === "COMING") read.attendsOnline = isOnlineReply(meant, text, column)
         // Of several columns, a no goes before a yes.
         read.reply = (["DECLINED", "COMING", "NONE"] as const).find((reply) => reply === answer || reply === read.reply)
       }
