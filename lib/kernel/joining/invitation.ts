@@ -1,6 +1,7 @@
 import { phrases } from "../listed"
 import { type Code, chooseCodes, digitsOf, findCodes, splitPhrases } from "./codes"
 import { JOIN_LIMITS, type JoinDetails } from "./details"
+import { findJottedPasscode } from "./jotted"
 import { chooseJoinLinks, classifyLink, findLinks } from "./links"
 
 export const LONGEST_INVITATION = 20_000
@@ -30,43 +31,42 @@ function withFurtherCodes(details: JoinDetails, codes: readonly Code[]): JoinDet
   return { ...details, joinDialIn: joinDialIn.slice(0, JOIN_LIMITS.joinDialIn) }
 }
 
-/** Four or more letters and digits with a digit among them, which are no year and no part of a time or a date. */
-const CODE = /(?<![\w:./])(?!20\d\d\b)(?=[a-z]{0,60}\d)[a-z\d]{4,}(?![\w:/])/i
-
-/** People jot a passcode beside its link in any words. So without a labelled one, a code on the line of the link is taken with its words. */
-function findJottedPasscode(lines: readonly string[], codes: readonly Code[]): Code[] {
-  if (codes.some(({ kind }) => kind === "passcode")) return []
-  const line = lines.findIndex((text) => findLinks(text).some((link) => classifyLink(link) === "join"))
-  const phrase = splitPhrases(lines[line] ?? "").find(
-    (each) => each.length <= JOIN_LIMITS.joinPasscode && CODE.test(each) && !codes.some((code) => code.phrase === each),
-  )
-  return phrase ? [{ kind: "passcode", value: phrase.replace(/^[(（](.*)[)）]$/, "$1"), phrase, line }] : []
+/** The text's only link to join, or "". */
+function findOwnLink(text: string): string {
+  const [link = "", other] = chooseJoinLinks(findLinks(text)).filter((each) => classifyLink(each) === "join")
+  return other === undefined && link.length <= JOIN_LIMITS.joinUrl ? link : ""
 }
+
+/** Without any link, only a meeting number with a passcode is sure to be joining details. */
+const givesDetailsAlone = (text: string, codes: readonly Code[]): boolean =>
+  ["number", "passcode"].every((wanted) => codes.some(({ kind }) => kind === wanted)) &&
+  findLinks(text).every((link) => classifyLink(link) !== "join")
+
+type Extracted = { details: JoinDetails; rest: string }
+
+/** As `extractJoinDetails`, but the text's own link counts before the `known` one. */
+export const extractOwnOrKnown = (text: string, known: string, country: string): Extracted | null =>
+  extractJoinDetails(text, findOwnLink(text) ? "" : known, country)
 
 /**
  * Takes the joining details out of a text that everybody reads, such as remarks. `joinUrl` is the meeting's link; without one, a link
- * to join in the text is taken. Lines without details stay as they are. Null if the text has none. Without any link, it needs a meeting number and a passcode.
+ * to join in the text is taken. Lines without details stay as they are. Null if the text has none.
  */
-export function extractJoinDetails(
-  text: string,
-  joinUrl: string,
-  country = "",
-): { details: JoinDetails; rest: string } | null {
-  const joins = chooseJoinLinks(findLinks(text)).filter((link) => classifyLink(link) === "join")
-  const [own] = joins.length === 1 ? joins.filter((link) => link.length <= JOIN_LIMITS.joinUrl && !joinUrl) : []
-  const link = own ?? joinUrl
+export function extractJoinDetails(text: string, joinUrl: string, country = ""): Extracted | null {
+  const own = joinUrl ? "" : findOwnLink(text)
+  const link = own || joinUrl
   if (!link && !/\d/.test(text)) return null
   const lines = text.split(/\r\n?|\n/)
   const labelled = findCodes(lines, link)
   const codes = own ? [...labelled, ...findJottedPasscode(lines, labelled)] : labelled
-  const has = (wanted: Code["kind"]): boolean => codes.some(({ kind }) => kind === wanted)
-  if (link ? !own && codes.length === 0 : joins.length > 0 || !(has("number") && has("passcode"))) return null
+  if (joinUrl && codes.length === 0) return null
+  if (!link && !givesDetailsAlone(text, codes)) return null
   const details = withFurtherCodes({ joinUrl: link, ...chooseCodes(codes, country) }, codes)
   const number = digitsOf(details.joinNumber)
   const taken = new Set(codes.map(({ line, phrase }) => `${line} ${phrase}`))
   const rest = lines.flatMap((line, at) => {
     const links = findLinks(line)
-    const isServices = (link: string): boolean => own !== undefined && classifyLink(link) !== "unknown"
+    const isServices = (link: string): boolean => own !== "" && classifyLink(link) !== "unknown"
     const all = splitPhrases(line)
     // The address of a video system has the meeting number in it.
     const kept = all.filter(

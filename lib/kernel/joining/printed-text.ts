@@ -1,5 +1,5 @@
 import { editJoinDetails, filledJoinDetails, type JoinDetails } from "./details"
-import { extractJoinDetails } from "./invitation"
+import { extractOwnOrKnown } from "./invitation"
 
 const withoutQuery = (link: string): string => link.replace(/[?#].*/, "")
 
@@ -12,8 +12,7 @@ export function moveJoinDetails(
   details: JoinDetails,
   { isNewer, country }: { readonly isNewer: boolean; readonly country: string },
 ): { text: string; details: JoinDetails } {
-  const alone = extractJoinDetails(text, "", country)
-  const found = alone?.details.joinUrl ? alone : extractJoinDetails(text, details.joinUrl, country)
+  const found = extractOwnOrKnown(text, details.joinUrl, country)
   const isOwn = found && ["", withoutQuery(found.details.joinUrl)].includes(withoutQuery(details.joinUrl))
   if (!isOwn) return { text, details }
   if (isNewer) return { text: found.rest, details: editJoinDetails(details, filledJoinDetails(found.details)) }

@@ -160,6 +160,17 @@ test.each([
   ["Teams - ID 312 456 789 012, passcode xY7kQ2 (link to follow)", "xY7kQ2 (link to follow)", ""],
   ["LINK opens at 09:30 on 18/03/2027", "", "opens at 09:30 on 18/03/2027"],
   ["LINK bring your papers", "", "bring your papers"],
+  ["LINK or Room 1204", "", "or Room 1204"],
+  ["LINK Suite B210", "", "Suite B210"],
+  ["LINK，线下在1204会议室", "", "线下在1204会议室"],
+  ["LINK，联系电话13800138000", "", "联系电话13800138000"],
+  ["LINK，电话0571-88886666", "", "电话0571-88886666"],
+  ["LINK or ring 01632 960123", "", "or ring 01632 960123"],
+  ["LINK 6621", "6621", ""],
+  ["LINK code 6621", "code 6621", ""],
+  ["LINK use 482913", "use 482913", ""],
+  ["LINK\n482913\nBring lunch", "482913", "Bring lunch"],
+  ["LINK\nRoom 1204", "", "Room 1204"],
 ])("the jotted %j gives the passcode %j, and loses no other word", (note, joinPasscode, rest) => {
   const found = extractJoinDetails(note.replace("LINK", "https://us02web.zoom.us/j/84599887766"), "")
   expect(found).toMatchObject({ details: { joinPasscode }, rest })

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
 import { db } from "@/lib/platform/db"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -39,9 +40,29 @@ test.each([
     expect(await stored()).toMatchObject({ joinPasscode: "880315", [field]: rest })
 
     await db().meeting.updateMany({ where: { eventId }, data: { joinPasscode: "123456" } })
-    expect((await seenSchedule(actor, eventId, withCode("880315"))).counts).toMatchObject({ unchanged: 1 })
+    expect((await seenSchedule(actor, eventId, withCode("880315"))).rows).toMatchObject([
+      { status: "unchanged", problems: [{ code: "by_hand_stays" }] },
+    ])
+    const chosen = await seenSchedule(actor, eventId, withCode("880315"), FILE_COUNTS)
+    expect(chosen.rows[0].changes).toMatchObject([
+      { from: expect.stringContaining("123456"), to: expect.stringContaining("880315") },
+    ])
+    accepted(await takeSchedule(actor, eventId, withCode("880315"), FILE_COUNTS))
+    expect(await stored()).toMatchObject({ joinPasscode: "880315" })
+    const logged = await db().auditEntry.findMany({ where: { eventId }, select: { before: true, after: true } })
+    expect(JSON.stringify(logged)).not.toContain("880315")
   },
 )
+
+test("a file with only a passcode keeps the meeting's link", async () => {
+  const { eventId, actor } = await event()
+  accepted(await takeSchedule(actor, eventId, fileOf("Zoom link", LINK)))
+  accepted(await takeSchedule(actor, eventId, fileOf("Passcode", "Wren555")))
+  expect(await db().meeting.findFirstOrThrow({ where: { eventId } })).toMatchObject({
+    joinUrl: LINK,
+    joinPasscode: "Wren555",
+  })
+})
 
 test.each([
   [

@@ -1,8 +1,16 @@
-import { hasJoinDetails, type JoinDetails } from "@/lib/kernel/joining/details"
-import { extractJoinDetails } from "@/lib/kernel/joining/invitation"
+import {
+  editJoinDetails,
+  filledJoinDetails,
+  hasJoinDetails,
+  hasSameJoinDetails,
+  type JoinDetails,
+  type SomeJoinDetails,
+} from "@/lib/kernel/joining/details"
+import { extractJoinDetails, extractOwnOrKnown } from "@/lib/kernel/joining/invitation"
 import { officeProfile } from "@/lib/kernel/office-profile"
 import type { MeetingPlan } from "../../schema"
 import type { ImportedMeeting } from "../import/by-hand"
+import type { FieldChange } from "../import/schema"
 import { maskJoinDetails } from "../summary"
 
 type Texts = { readonly description: string; readonly note: string }
@@ -11,10 +19,7 @@ type Texts = { readonly description: string; readonly note: string }
 export function splitInvitation(texts: Texts): Texts & { readonly joining?: JoinDetails } {
   const { country } = officeProfile()
   const inNote = extractJoinDetails(texts.note, "", country)
-  const alone = extractJoinDetails(texts.description, "", country)
-  const inDescription = alone?.details.joinUrl
-    ? alone
-    : extractJoinDetails(texts.description, inNote?.details.joinUrl ?? "", country)
+  const inDescription = extractOwnOrKnown(texts.description, inNote?.details.joinUrl ?? "", country)
   const joining =
     [inDescription, inNote].find((found) => found?.details.joinUrl)?.details ?? (inDescription ?? inNote)?.details
   return {
@@ -24,16 +29,25 @@ export function splitInvitation(texts: Texts): Texts & { readonly joining?: Join
   }
 }
 
+/** What an import's preview shows of other joining details. Whoever may import a schedule may read them. */
+export function joiningChanges(before: SomeJoinDetails, after: SomeJoinDetails = before): FieldChange[] {
+  const text = (details: SomeJoinDetails): string => Object.values(filledJoinDetails(details)).join(" · ")
+  return hasSameJoinDetails(before, after) ? [] : [{ field: "joinUrl", from: text(before), to: text(after) }]
+}
+
 /**
- * A file's invitation becomes the meeting's joining details, unless those were entered by hand. `mark`: what the next import needs to
- * know whether they were edited since.
+ * The meeting's joining details with those that a file gives. `takes`: whether they replace details that were entered by hand. `mark`:
+ * what the next import needs to know whether they were edited since.
  */
 export function takeInvitation(
-  joining: JoinDetails | undefined,
-  found?: MeetingPlan,
-  imported?: ImportedMeeting,
+  given: JoinDetails | undefined,
+  found: MeetingPlan | undefined,
+  imported: ImportedMeeting | undefined,
+  takes: (change: FieldChange) => boolean,
 ): { readonly joining?: JoinDetails; readonly mark?: Pick<ImportedMeeting, "joining"> } {
-  if (!joining) return {}
+  if (!given) return {}
+  const joining = editJoinDetails(found, filledJoinDetails(given))
   const isByHand = found && hasJoinDetails(found) && maskJoinDetails(found) !== imported?.joining
-  return { mark: { joining: maskJoinDetails(joining) }, ...(isByHand ? {} : { joining }) }
+  const stays = isByHand && !joiningChanges(found, joining).every(takes)
+  return { mark: { joining: maskJoinDetails(joining) }, ...(stays ? {} : { joining }) }
 }

@@ -12,9 +12,9 @@ import type { FieldChange } from "../import/schema"
 import { roomIdsOf } from "../rooms"
 import { indexRoster, type RosterIndex } from "../roster-index"
 import type { ScopeRoster } from "../scope"
-import { maskJoinDetails, timeWords } from "../summary"
+import { timeWords } from "../summary"
 import { splitBilledLines, withBilledPeople } from "./billed-lines"
-import { splitInvitation, takeInvitation } from "./invitation"
+import { joiningChanges, splitInvitation, takeInvitation } from "./invitation"
 import { matchPeople, type NameIndex, nameIndex, namesInRoster, ROLES_OF, singleNames } from "./match-people"
 import { type AskedRoom, matchedRoomId, matchedRoomTitle, matchRooms, type RoomMatch } from "./match-rooms"
 import { ownFeed } from "./own-feed"
@@ -168,10 +168,10 @@ function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Input): F
     ["track", found.track ?? "", values.track],
     ["description", found.description ?? "", values.description],
     ["note", found.note, values.note],
-    ["joinUrl", maskJoinDetails(found), maskJoinDetails(values.joining ?? found)],
     ["cancelled", String(found.cancelled), String(values.cancelled)],
   ]
   const changes = pairs.filter(([, from, to]) => from !== to).map(([field, from, to]) => ({ field, from, to }))
+  changes.push(...joiningChanges(found, values.joining))
   if (scopeKey(found.scopes) === scopeKey(values.scopes)) return changes
   if (speakers(found) !== speakers(values))
     return [...changes, { field: "speaker", from: speakers(found), to: speakers(values) }]
@@ -242,7 +242,8 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     const found = match && !used.has(match.id) ? match : undefined
     if (found) used.add(found.id)
     const { joining: invitation, ...texts } = splitInvitation(incoming)
-    const { joining, mark } = takeInvitation(invitation, found, found && input.imported?.get(found.id))
+    const takes = (change: FieldChange): boolean => input.takes?.(index, change) ?? false
+    const { joining, mark } = takeInvitation(invitation, found, found && input.imported?.get(found.id), takes)
     const { values: plain, people } = valuesOf({ ...incoming, ...texts }, found, index, input)
     const read = { ...plain, joining }
     const values = found ? keepByHand(read, found, index, input) : read

@@ -1,5 +1,6 @@
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind } from "@/lib/core/imports/schema/list"
+import { digitsOf } from "@/lib/kernel/joining/codes"
 import { listed } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { type Cell, textOf } from "@/lib/kernel/sheets/sheet"
@@ -154,7 +155,7 @@ export const SCHEDULE_COLUMNS = {
   },
   joinNumber: {
     headings: "会议号|入会号|Meeting ID|Zoom ID",
-    kind: written("six or more digits", { fits: (cell) => cell.replace(/\D/g, "").length >= 6 }),
+    kind: written("six or more digits", { fits: (cell) => digitsOf(cell).length >= 6 }),
   },
   joinPasscode: { headings: "会议密码|入会密码|密码|Passcode|Password|Meeting password", kind: text },
   dress: { headings: "着装|着装要求|Dress|Dress code", kind: text },

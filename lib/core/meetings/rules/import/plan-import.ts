@@ -4,17 +4,16 @@ import type { Change } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { hasSameJoinDetails } from "@/lib/kernel/joining/details"
 import { listed } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem } from "../../schema"
 import { usualWord } from "../../schema/kinds"
-import { takeInvitation } from "../exchange/invitation"
+import { joiningChanges, takeInvitation } from "../exchange/invitation"
 import { roomIdsOf } from "../rooms"
 import { sameItem } from "../scope-words"
 import { isSignedUp } from "../sign-ups"
-import { maskJoinDetails, timeWords } from "../summary"
+import { timeWords } from "../summary"
 import { agendaIn, agendaText, reportersIn, withKnownItems } from "./agenda"
 import { itemsIn, linkAsBefore, type NameOf, namesText, PEOPLE_PARTS, peoplePartOf } from "./billed"
 import { type ImportedMeeting, partsByHand, saidOf, type Told, withParts } from "./by-hand"
@@ -202,7 +201,7 @@ export function planImport(
     const columns = given && withFormerColumns(given, known ?? {})
     const stored = (found && !used.has(found.id) && found.keptColumns) || []
     const keeps = updateKept(withoutNewFields(stored, columns), keptAt(incoming))
-    const { joining, mark } = takeInvitation(incoming.joining, found, known)
+    const { joining, mark } = takeInvitation(incoming.joining, found, known, (change) => takes(incoming, change))
     const provenance = { keeps, said: { ...saidOf(incoming, columns, known ?? {}, nameOf), ...mark } }
     if (!found || used.has(found.id))
       return { entry: incoming, action: "create", meetingId: null, changes: [], ...provenance }
@@ -227,8 +226,7 @@ export function planImport(
       from: before[field],
       to: after[field],
     }))
-    if (joining && !hasSameJoinDetails(found, joining))
-      changes.push({ field: "joinUrl", from: maskJoinDetails(found), to: maskJoinDetails(joining) })
+    changes.push(...joiningChanges(found, joining))
     const action = changes.length + keeps.changes.length > 0 ? "update" : "unchanged"
     // A note that has become the agenda was not emptied by hand.
     const isNoteGone = entry.note === "" && found.note !== ""

@@ -1,0 +1,28 @@
+import { type Code, splitPhrases } from "./codes"
+import { JOIN_LIMITS } from "./details"
+import { classifyLink, findLinks } from "./links"
+
+/** A word that is no year, and no part of a time, a date or a phone number. */
+const word = (shape: string): string => String.raw`(?<![\w:./-]|\d )(?!20\d\d\b)(?:${shape})(?![\w:/]|[ .-]\d)`
+
+/** What the services generate: six digits, or six to twelve letters and digits. */
+const GENERATED = word(String.raw`\d{6}|(?=\d{0,11}[a-z])(?=[a-z]{0,11}\d)[a-z\d]{6,12}`)
+/** Four or five digits may as well be a room or an extension. They count only alone, after a meeting number, or when called a code. */
+const SHORT = String.raw`(?:^[(（]?|\d ?[/,] |(?:code|pin|码)(?: is|[是为])?\W{0,3})${word(String.raw`(?=[a-z]{0,9}\d)[a-z\d]{4,10}`)}[)）.]?$`
+const CODE = new RegExp(`${GENERATED}|${SHORT}`, "i")
+const BARE_CODE = new RegExp(`^(?:${GENERATED}|${word(String.raw`\d{4,5}`)})$`, "i")
+
+/**
+ * People jot a passcode beside its link in any words. So without a labelled one among `codes`, a code on the line of the link is taken
+ * with its words, or else a code that stands alone on the next line.
+ */
+export function findJottedPasscode(lines: readonly string[], codes: readonly Code[]): Code[] {
+  if (codes.some(({ kind }) => kind === "passcode")) return []
+  const linkLine = lines.findIndex((text) => findLinks(text).some((link) => classifyLink(link) === "join"))
+  const findIn = (line: number, pattern: RegExp): Code[] =>
+    splitPhrases(lines[line] ?? "")
+      .filter((phrase) => phrase.length <= JOIN_LIMITS.joinPasscode && pattern.test(phrase))
+      .filter((phrase) => codes.every((code) => code.phrase !== phrase))
+      .map((phrase) => ({ kind: "passcode", value: phrase.replace(/^[(（](.*)[)）]$/, "$1"), phrase, line }))
+  return [...findIn(linkLine, CODE), ...findIn(linkLine + 1, BARE_CODE)].slice(0, 1)
+}
