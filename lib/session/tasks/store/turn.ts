@@ -25,6 +25,7 @@ export const turn: Turn = async (tx, actor, step, redo, zone) => {
   await restoreRows(tx, step.removed)
   const written = await writeTasks(open.value, actor, "task.restore", {
     put,
+    isRestored: true,
     drop: [...expected.keys()].filter((id) => !kept.has(id)),
   })
   if (!written.ok) return written

@@ -25,6 +25,8 @@ import { announceWritten } from "./tell"
 
 /** `put`: new and changed tasks. `drop`: ids of those to delete. `typed`: how the deadline of a new task was given. */
 export type TaskChange = {
+  /** Tasks that `put` adds were deleted, and come back with their assigners. */
+  readonly isRestored?: boolean
   readonly put?: readonly TaskRecord[]
   readonly drop?: readonly string[]
   readonly reason?: string
@@ -133,7 +135,7 @@ export async function writeTasks(
   open: OpenTasks,
   actor: Actor,
   action: string,
-  { put = [], drop = [], reason, typed, cards, isUrgent = false, isDerived }: TaskChange,
+  { put = [], drop = [], reason, typed, cards, isUrgent = false, isDerived, isRestored = false }: TaskChange,
 ): Promise<Outcome<number, TaskRefusal>> {
   const {
     tx,
@@ -163,11 +165,8 @@ export async function writeTasks(
     ON CONFLICT (id) DO UPDATE SET (${columnsOf("")}) = (${columnsOf("excluded.")}), revision = old.revision + 1`
   for (const [id, cardMoves] of cards ?? []) await tx.task.update({ where: { id }, data: { oneOff: true, cardMoves } })
   if (typed) await tx.task.updateMany({ where: { id: { in: ids } }, data: { typedDue: typed } })
-  // A deleted task comes back with its assigner.
   const givenIds = after
-    .filter(
-      ({ id, ownerId }) => ownerId && ownerId !== old.get(id)?.ownerId && (old.has(id) || action !== "task.restore"),
-    )
+    .filter(({ id, ownerId }) => ownerId && ownerId !== old.get(id)?.ownerId && (old.has(id) || !isRestored))
     .map(({ id }) => id)
   if (actor.kind === "user" && givenIds.length > 0)
     await tx.task.updateMany({ where: { id: { in: givenIds } }, data: { assignerId: actor.id } })
