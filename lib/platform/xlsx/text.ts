@@ -34,6 +34,10 @@ const OFFERED: readonly Encoding[] = [
 ]
 const SAMPLE_CHARACTERS = 16
 
+/** Words of two-byte characters alone may be another encoding's: 郑伟 in GB18030 is also valid UTF-8. */
+const mayBeOtherEncoding = (bytes: Uint8Array): boolean =>
+  /^[\n\u0080-\u07ff]+$/.test(decodeAs(tellingBytes(bytes), "utf-8"))
+
 function decodingOf(bytes: Uint8Array, encoding: Encoding): Decoding {
   const telling = tellingBytes(bytes).subarray(0, 200)
   const samples = [...new Set([...OFFERED, encoding])].map((offered) => {
@@ -52,7 +56,7 @@ export async function readText(bytes: Uint8Array, name: string, named?: Encoding
   if (!read) return unreadable({ code: "file_not_a_spreadsheet" })
   const tables = await tablesIn(read.text, name)
   const lost = read.text.split("\ufffd").length - 1
-  if (!named && read.encoding === "utf-8" && lost === 0) return tables
+  if (!named && read.encoding === "utf-8" && lost === 0 && !mayBeOtherEncoding(bytes)) return tables
   const decoding = decodingOf(bytes, read.encoding)
   const damage = { code: "damaged_text", data: { count: lost } }
   return tables.map((table) => ({ ...table, decoding, ...(lost > 0 && { notes: [damage, ...(table.notes ?? [])] }) }))

@@ -62,3 +62,9 @@ test("the detector is loaded neither for UTF-8 nor to tell a file's format", asy
   await tableOf(legacy)
   expect(loading).toHaveBeenCalledWith("node:module")
 })
+
+test("a list in GB18030 that is also valid UTF-8 offers its own encoding, and a list that can only be UTF-8 offers none", async () => {
+  const { decoding } = await tableOf(encode("Name\r\n郑伟\r\n", "gb18030"))
+  expect(decoding.samples).toContainEqual({ encoding: "gb18030", text: "郑伟" })
+  for (const name of ["郑伟", "José", "Ann"]) expect((await tableOf(Buffer.from(name))).decoding).toBeUndefined()
+})
