@@ -91,9 +91,8 @@ export const runSheetChecks = detailChecks<Part>("runSheet", ["plan", "event", "
   ),
   script_print_outdated: ofSheet("blocksGate", (read) =>
     RUN_PAPERS.flatMap((paper) => {
-      const recorded = read.sheet.recorded?.[paper]
-      const mark = recorded ?? read.sheet.printed[paper]
-      const also = mark && paperMark(paper, read.sheet, read, { withSilentSteps: recorded === undefined })
+      const mark = read.sheet.printed[paper]
+      const also = mark && paperMark(paper, read.sheet, read)
       return also === mark ? [] : { also, values: { paper } }
     }),
   ),

@@ -73,10 +73,8 @@ export const printedMarks = z.partialRecord(z.enum(RUN_PAPERS), z.string().max(4
 export type StoredSheet = RunContent & {
   readonly meetingId: string
   readonly revision: number
-  /** The `paperMark` of each paper that an earlier release printed. */
+  /** The `paperMark` of each paper's newest print. */
   readonly printed: z.output<typeof printedMarks>
-  /** The `paperMark` of each paper's newest print in the print log. Only the checks read it. */
-  readonly recorded?: z.output<typeof printedMarks>
 }
 
 const ofMeeting = z.object({ eventId: idInput, meetingId: idInput })

@@ -229,14 +229,9 @@ export const rostrumMark = ({ rostrum }: SheetContext): string => fingerprint(ro
 
 /**
  * The hash of the part of a paper that must be current at the sign-off: its steps, time, room and people, without the figures of
- * the day. `withSilentSteps`: as in `RunSheet.printed`, which also counts the steps that a script leaves out.
+ * the day.
  */
-export function paperMark(
-  paper: RunPaper,
-  sheet: RunContent,
-  context: SheetContext,
-  { withSilentSteps = false } = {},
-): string {
+export function paperMark(paper: RunPaper, sheet: RunContent, context: SheetContext): string {
   const steps = shownSteps(sheet, { ...context, counted: undefined, voting: undefined, polls: undefined }).filter(
     ({ minutes }) => minutes > 0,
   )
@@ -248,10 +243,7 @@ export function paperMark(
     chairOfSheet(sheet, context)?.name,
   ]
   const printed = {
-    script: [
-      head,
-      steps.filter(({ script }) => withSilentSteps || script !== "").map(({ title, script }) => [title, script]),
-    ],
+    script: [head, steps.filter(({ script }) => script !== "").map(({ title, script }) => [title, script])],
     sheet: [
       head,
       steps.map((step) => [

@@ -2,6 +2,7 @@ import type { z } from "zod"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { loadReportDigest } from "@/lib/session/documents/queries/report-digest"
 import { reportContents } from "@/lib/session/documents/rules/printed/reports"
@@ -11,7 +12,7 @@ import { handOutReport } from "@/lib/session/documents/store/report"
 import { buildRunPaper } from "../queries/papers"
 import { runSheetFor } from "../queries/sheets"
 import { paperMark } from "../rules/fields"
-import { kindOfPaper, withPaperMark } from "../rules/printed"
+import { kindOfPaper } from "../rules/printed"
 import type { runPaperInput } from "../schema"
 
 /**
@@ -29,8 +30,12 @@ export async function printRunSheet(
   const built = buildRunPaper(paper, sheet, context, when.locale)
   if (!built) return refuse({ code: "nothing_to_print" })
   const report = { ...built.report, mark: found.unpublished ? wordsFor(when.locale, "live")("draft") : "" }
-  const whole = reportContents(await loadReportDigest(built, format), when.locale, format)
-  const contents = withPaperMark(whole, paperMark(paper, sheet, context))
-  const print = isForArchive ? undefined : { kind: kindOfPaper(paper), meetingId: input.meetingId, contents }
-  return handOutReport(actor, context.event, { report, format, people: built.people, print }, when)
+  const given = { report, format, people: built.people }
+  if (isForArchive) return handOutReport(actor, context.event, given, when)
+  const contents = reportContents(await loadReportDigest(built, format), when.locale, format)
+  const mark = JSON.stringify({ [paper]: paperMark(paper, sheet, context) })
+  const storeMark = (tx: Tx): Promise<unknown> =>
+    tx.$executeRaw`UPDATE "RunSheet" SET printed = printed || ${mark}::jsonb WHERE "meetingId" = ${input.meetingId}`
+  const print = { kind: kindOfPaper(paper), meetingId: input.meetingId, contents, alsoWrite: storeMark }
+  return handOutReport(actor, context.event, { ...given, print }, when)
 }

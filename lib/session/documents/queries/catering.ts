@@ -2,7 +2,6 @@ import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { Actor } from "@/lib/kernel/actor"
-import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
@@ -37,22 +36,6 @@ export function buildCateringReport(
 }
 
 /**
- * A hash of the list's rows in any order, which earlier releases recorded in `choices.digest`. Null when the plan has no such
- * meeting.
- */
-export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, people: People): string | null {
-  const words = wordsFor("en", "people")
-  const needs = new Map(people.map((person) => [person.id, { ...describeNeeds(person, words), meal: person.meal }]))
-  const t = wordsFor("en", "documents")
-  const list = cateringList({ plan, version: null, now: new Date(0), locale: "en", t }, meetingId, needs)
-  // The diets by table follow from the other rows, and the hashes of lists printed by earlier releases lack them.
-  const rows = list?.detailed.flatMap((block) =>
-    block.title !== t("catering.dietsByTable") ? block.rows.map((row) => JSON.stringify(row)) : [],
-  )
-  return rows ? fingerprint(rows.sort().join()) : null
-}
-
-/**
  * The plan to cater for: a guest must not be left out because a change is unpublished.
  * `knownDraft`: the draft, if the caller has built it already.
  */
@@ -69,8 +52,6 @@ export async function cateringPlan(
 
 async function isListOutdated(print: ReportPrint, found: PlanToPrint, meetingId: string): Promise<boolean> {
   const people = await loadDiners(found.access.event.id, meetingId)
-  const ofRows = print.contents?.choices.digest
-  if (ofRows !== undefined) return ofRows !== cateringDigest(found.plan, meetingId, people)
   return isReportOutdated(
     print,
     buildCateringReport(found, meetingId, people, localeOfPrint(print), formatOfPrint(print)),

@@ -10,8 +10,8 @@ export type NamingReport = { readonly report: ReportPaper; readonly people: read
 export const loadReportDigest = async ({ report, people }: NamingReport, format: ReportFormat): Promise<string> =>
   reportDigest(report, format, [...(await deadBefore(people)).values()].sort())
 
-/** True if today's report differs from this print. False if there is nothing to print, or nothing to compare with. */
+/** True unless this print is known to have today's report. False if there is nothing to print. */
 export async function isReportOutdated(print: PrintedRecord, today: NamingReport | null): Promise<boolean> {
   const digest = print.contents?.kind === "seats" ? print.contents.digest : undefined
-  return today !== null && digest !== undefined && digest !== (await loadReportDigest(today, formatOfPrint(print)))
+  return today !== null && digest !== (await loadReportDigest(today, formatOfPrint(print)))
 }

@@ -3,8 +3,9 @@ import { maySeePersonalData } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
 import { wordsFor } from "@/lib/platform/messages"
-import { buildCateringReport, cateringDigest, cateringPlan } from "../queries/catering"
+import { buildCateringReport, cateringPlan } from "../queries/catering"
 import { loadDiners } from "../queries/diners"
 import { planToPrint } from "../queries/plan"
 import { loadReportDigest } from "../queries/report-digest"
@@ -35,7 +36,11 @@ export async function printCateringList(
   const list = buildCateringReport({ ...found.value, plan }, meeting, people, locale, format)
   if (!list) return refuse({ code: "nothing_to_print" })
   const report = { ...list.report, mark: isFinal({ version, release, small }) ? "" : t("draft") }
-  const hasLateGuests = cateringDigest(plan, meeting, people) !== cateringDigest(found.value.plan, meeting, people)
+  const rowsOf = (source: typeof plan): string[] | undefined =>
+    buildCateringReport({ ...found.value, plan: source }, meeting, people, locale, "xlsx")
+      ?.report.blocks.flatMap((block) => (block.kind === "table" ? block.rows.map((row) => JSON.stringify(row)) : []))
+      .sort()
+  const hasLateGuests = plan !== found.value.plan && !isSame(rowsOf(plan), rowsOf(found.value.plan))
   // No version holds dishes or needs, so the list never claims to be just that version.
   const source = version ? t(hasLateGuests ? "catering.versionChanged" : "catering.version", { number: version }) : ""
   const contents = reportContents(await loadReportDigest(list, format), locale, format)

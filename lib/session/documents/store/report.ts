@@ -38,7 +38,7 @@ type Given = {
   readonly madeAs?: string
   /** Lists the paper among the prints of the event, so that it can be found when it is outdated. */
   readonly print?: Pick<PrintToRecord, "kind" | "contents"> &
-    Partial<Pick<PrintToRecord, "meetingId" | "releaseNumber">>
+    Partial<Pick<PrintToRecord, "meetingId" | "releaseNumber" | "alsoWrite">>
   /** Called when the file is there, before its audit row renews the findings. */
   readonly onceMade?: () => Promise<unknown>
 }

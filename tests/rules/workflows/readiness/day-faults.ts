@@ -104,7 +104,7 @@ export const DAY_FAULTS: Record<string, Fault> = {
   script_print_outdated(day, n) {
     const sheet = nth(day.sheets, n)
     const script = paperMark("script", sheet, { ...day, meeting: nth(day.plan.meetings, n % 6), rostrum: [] })
-    Object.assign(sheet, { recorded: { script } })
+    Object.assign(sheet, { printed: { script } })
     nth(day.plan.participants, 72).post = "代县长"
   },
   script_field_open: inStep({ script: "请{@无此人}讲话" }, { script: "{constructor}" }),

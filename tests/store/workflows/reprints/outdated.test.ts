@@ -1,13 +1,9 @@
+import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { sheetWithContext } from "@/lib/day/run-sheet/queries/sheets"
-import { paperMark } from "@/lib/day/run-sheet/rules/fields"
 import { archivePart as archiveRunSheets } from "@/lib/day/run-sheet/store/archive"
 import { printRunSheet } from "@/lib/day/run-sheet/store/papers"
 import { db } from "@/lib/platform/db"
-import { cateringDigest } from "@/lib/session/documents/queries/catering"
-import { loadDiners } from "@/lib/session/documents/queries/diners"
-import { planToPrint } from "@/lib/session/documents/queries/plan"
 import { printCateringList } from "@/lib/session/documents/store/catering"
 import { archivePart as archiveRota } from "@/lib/session/shifts/store/archive"
 import { printShifts, printTasksWithDuties } from "@/lib/session/shifts/store/papers"
@@ -209,20 +205,24 @@ test("a copy for the archive replaces no print", async () => {
   expect(await outdated()).toEqual(["rota", "run-sheet"])
 })
 
-test("a caterer's list and a script that an earlier release printed are still compared", async () => {
-  const { eventId, organiser, opening: meetingId, event, print, outdated, blocking, ...edits } = await makeSession()
-  const { plan } = accepted(await planToPrint(organiser, eventId, "draft"))
-  const choices = { digest: cateringDigest(plan, meetingId, await loadDiners(eventId, meetingId)) }
-  const contents = { kind: "seats", section: "", seats: [], choices }
-  const by = { userId: organiser.id, userName: organiser.name, createdAt: new Date(+NOW - 1000) }
-  await db().printRecord.create({ data: { eventId, kind: "catering", meetingId, contents, ...by } })
-  const { sheet, context } = await sheetWithContext(await event(), meetingId)
-  const printed = { script: paperMark("script", sheet, context, { withSilentSteps: true }) }
-  await db().runSheet.update({ where: { meetingId }, data: { printed } })
-  expect([await outdated(), await blocking()]).toEqual([[], []])
-  await edits.editGuest({ diet: "素食" })
-  await edits.editSheet({ script: "请安静。" })
-  expect([await outdated(), await blocking()]).toEqual([["catering"], ["script"]])
-  for (const kind of ["catering", "run-script"] as const) await print(kind)
-  expect([await outdated(), await blocking()]).toEqual([[], []])
+test("papers that only the audit log knows are outdated after the upgrade, until they are printed again", async () => {
+  const { print, outdated } = await makeSession()
+  const kinds = ["notebooks", "rota", "shift-sheets"] as const
+  for (const kind of kinds) await print(kind)
+  await db().printRecord.deleteMany()
+  expect(await outdated()).toEqual([])
+  const [insert] = readFileSync("prisma/migrations/0149_report_prints/migration.sql", "utf8").split(";")
+  await db().$executeRawUnsafe(insert)
+  expect(await outdated()).toEqual(kinds)
+  for (const kind of kinds) await print(kind)
+  expect(await outdated()).toEqual([])
+})
+
+test("a caterer's list whose record has no hash is outdated", async () => {
+  const { print, outdated } = await makeSession()
+  await print("catering")
+  await db().printRecord.updateMany({
+    data: { contents: { kind: "seats", section: "", seats: [], choices: { digest: "0" } } },
+  })
+  expect(await outdated()).toEqual(["catering"])
 })

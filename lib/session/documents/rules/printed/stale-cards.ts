@@ -68,8 +68,7 @@ function differences(before: Held, now: CardFact): CardReason[] {
   const why: CardReason[] = []
   if (before.name !== now.name) why.push("name")
   if (before.seatId !== now.seatId || before.seat !== now.seat) why.push("seat")
-  // Cards of earlier releases have no comma between unit and post, and are still good.
-  if (before.post.replaceAll(", ", " ") !== now.post.replaceAll(", ", " ")) why.push("post")
+  if (before.post !== now.post) why.push("post")
   return why
 }
 
