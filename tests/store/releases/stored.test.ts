@@ -4,11 +4,16 @@ import path from "node:path"
 import { afterAll, beforeAll, describe, expect, inject, it, vi } from "vitest"
 import { z } from "zod"
 import { main } from "@/lib/cli/main"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { clock } from "@/lib/platform/clock"
 import { closeDb, db } from "@/lib/platform/db"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { findParts, PlanPair } from "@/lib/workflows/review/rules/compare"
 import { makeDatabase } from "@/tests/support/clone"
 import { cloneDatabase, TEMPLATE } from "@/tests/support/clone-database"
 import { commandOf } from "@/tests/support/command"
@@ -111,6 +116,19 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
       const seen = await db().person.count({ where: await joinablePersons(db(), colleague) })
       expect([Number(opened?.rows), seen, (await officeSettingsOf()).sharing]).toEqual([0, 0, "unasked"])
     })
+
+  it("has no unpublished change in an event that was not edited since it was published", async () => {
+    const administrator = { ...colleague, role: "ADMINISTRATOR" } as const
+    const unedited = []
+    for (const { id, draftRevision } of await db().event.findMany()) {
+      const published = await latestPublished(db(), id)
+      if (published?.draftRevision !== draftRevision) continue
+      const { event } = await eventFor(administrator, id)
+      const pair = new PlanPair(published.snapshot, planFormat.freeze(await draftPlan(db(), event)))
+      unedited.push(findParts(pair))
+    }
+    expect(unedited.flat()).toEqual([])
+  })
 
   it("has an audit log that verifies", async () => {
     expect((await huiwu("audit", "verify")).code).toBe(0)

@@ -84,7 +84,7 @@ function onSiteCharts({ plans, meetings, people }: DraftRows): DraftRows["plans"
   })
 }
 
-/** Older plans have no roles. Leaving out what the duty says keeps an unchanged person equal to theirs. */
+/** A published plan has a person's role only where it cannot be derived from their duty. */
 function withChosenRole({
   optionIds: _options,
   guestOfId: _host,

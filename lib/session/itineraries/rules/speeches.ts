@@ -28,8 +28,8 @@ function peopleNamed(speaker: string, meeting: SnapshotMeeting, plan: PlanSnapsh
 }
 
 /**
- * A plan whose agendas have the linked reporters of these drafts. Older plans have names only, so ids that say no more than
- * the names are left out, and an unchanged agenda stays equal to theirs. A unit's place is told through its own notice.
+ * A plan whose agendas have the linked reporters of these drafts. Ids that say no more than the names are left out, so that
+ * linking an item to the person whom it already names is no change to publish. A unit's place is told through its own notice.
  */
 export function withReporters(plan: PlanSnapshot, drafts: readonly MeetingPlan[]): PlanSnapshot {
   const meetings = plan.meetings.map((meeting, at) => {

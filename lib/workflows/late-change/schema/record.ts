@@ -106,7 +106,7 @@ const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum:
   brokenAt: z.record(z.string(), z.string()).optional(),
   /** The places that a unit got besides `newcomer`. */
   furtherIds: z.array(z.string()).optional(),
-  /** The group to which it has changed. Null also in records that did not keep it. */
+  /** The group to which it has changed. */
   newGroupId: z.string().nullable().default(null),
   /** Leave that was approved before, and for which the change has entered none. An undo leaves it standing. */
   standingLeaveId: z.string().nullable().default(null),

@@ -57,16 +57,12 @@ export async function remarksOf(
 ): Promise<Told[]> {
   const remarks = [...(await toldByLateChanges(reading.tx, changeIds)), ...following]
   if (!before) return remarks
-  const moved = await movedWithMeetings(reading, before, after)
-  // Records of earlier releases have words of their own for moved rides.
-  const derived = new Set(moved.map(({ id, about }) => `${id} ${about}`))
-  const others = remarks.filter(({ id, about, part }) => part || !derived.has(`${id} ${about}`))
   return [
     ...(await loadDaysLines(reading, before, after)),
     ...(await loadMissedOnLeave(reading, before, after)),
-    ...others,
+    ...remarks,
     ...(await loadReturnLines(reading, before, after, remarks)),
-    ...moved,
+    ...(await movedWithMeetings(reading, before, after)),
     ...(await loadPartyReplyChanges(reading, before, after)),
     ...(await loadPartySeatChanges(reading, before, after)),
   ]

@@ -34,11 +34,11 @@ export type Regrouped = Regrouping & {
 const ofRecord = z.object({
   subject: z.object({ id: z.string() }),
   group: z.object({ groupId: z.string() }).nullish(),
-  newGroupId: z.string().nullish(),
+  newGroupId: z.string().nullable().default(null),
   answers: z.array(z.unknown()).default([]),
 })
 
-/** The changes of delegation that these late changes or their undos have answered, in their order. Older records lack one end. */
+/** The changes of delegation that these late changes or their undos have answered, in their order. */
 async function answeredAtDesk(tx: Tx, ids: readonly string[]) {
   const rows = await tx.lateChange.findMany({
     where: { id: { in: [...ids] } },
@@ -51,8 +51,7 @@ async function answeredAtDesk(tx: Tx, ids: readonly string[]) {
     .filter(({ group, answers }) => group && answers.length > 0)
     .map(({ subject: { id }, group, newGroupId, undoneAt }) => {
       const old = group?.groupId || null
-      const later = newGroupId ?? undefined
-      return undoneAt ? { id, from: later, to: old } : { id, from: old, to: later }
+      return undoneAt ? { id, from: newGroupId, to: old } : { id, from: old, to: newGroupId }
     })
 }
 
@@ -80,9 +79,7 @@ export async function regroupedIn(
     const was = published.get(is.id)
     if (!was) return []
     let from = was.groupId
-    for (const answered of atDesk.get(is.id) ?? [])
-      if (answered.from === undefined || answered.from === from)
-        from = answered.to === undefined ? is.groupId : answered.to
+    for (const answered of atDesk.get(is.id) ?? []) if (answered.from === from) from = answered.to
     return from === is.groupId ? [] : [{ id: is.id, from, to: is.groupId, was, is }]
   })
   if (moves.length === 0) return []

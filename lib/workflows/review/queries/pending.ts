@@ -6,7 +6,6 @@ import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { type PresenceScope, scopeCovers, scopeOf } from "@/lib/core/presence/rules/scope"
 import type { Tx } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
-import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { type Unpublished, unpublishedRecords } from "@/lib/workflows/late-change/queries/unpublished"
@@ -67,13 +66,6 @@ async function loadOpenLeaves(tx: Tx, pair: PlanPair, absences: readonly OpenAns
     )
 }
 
-/** A plan that an older release has published lacks some fields of an unchanged draft. People and rooms change without a revision. */
-const realParts = (pair: PlanPair, isSameRevision: boolean): Part[] => {
-  const parts = findParts(pair)
-  const own = parts.filter(({ kind }) => kind === "person" || kind === "room")
-  return isSameRevision && own.length < parts.length && diffSnapshots(pair.was, pair.is).size === 0 ? own : parts
-}
-
 type Submitted = { readonly snapshot: PlanSnapshot; readonly lateChangeIds: readonly string[] }
 
 /** Everything that the draft would publish, or else a `submitted` version. Callers check permissions. */
@@ -99,7 +91,7 @@ export async function loadPending(
     ...records.map(({ id }) => ({ kind: "record" as const, id })),
     ...absences.map(({ id }) => ({ kind: "absence" as const, id })),
     ...returns.map(({ id }) => ({ kind: "return" as const, id })),
-    ...realParts(pair, !submitted && published.draftRevision === event.draftRevision),
+    ...findParts(pair),
   ]
   const substituteIds = leaves.flatMap(({ substituteId }) => substituteId ?? [])
   const late = findLateTies(pair, { records, absences, returns, substituteIds, presence })
