@@ -39,6 +39,3 @@ export async function openDoors(tx: Tx, actor: Actor, meeting: NamedMeeting, now
   })
   if (count > 0) await audit(tx, actor, meeting, { phase: "doorsOpen", since: now.getTime(), reason: "" })
 }
-
-/** Gives meetings without a state the one that their registers and run sheets show, as for an event file that holds no states. */
-export const deriveStates = (tx: Tx, eventId: string) => tx.$executeRaw`SELECT meeting_states_from_records(${eventId})`

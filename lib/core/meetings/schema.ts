@@ -155,7 +155,8 @@ const meetingFields = z.object({
         moderator: z.boolean().optional(),
       }),
     )
-    .max(500)
+    // A session can name everybody of a large list, one by one.
+    .max(20_000)
     .default([]),
   /** Speakers and moderators who are not on the list yet. */
   newPeople: z

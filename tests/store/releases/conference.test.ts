@@ -89,6 +89,18 @@ describe.each(releasesAfter("70fa522fa"))("the English conference of %s", (relea
     expect(await scheduleOf(name)).toEqual(sessions)
   })
 
+  it("has the same attendees and days in its event file as in its database", async () => {
+    const { tables } = parseEventFile(readFileSync(fileOf(release, "conference-event.json"), "utf8")).value
+    const where = { eventId: ids.eventId }
+    const scopes = await db().meetingScope.findMany({ where: { meeting: where } })
+    const refs = (rows) => Object.fromEntries(rows.map(({ id, ref }) => [id, ref]))
+    expect(refs(tables.MeetingScope)).toEqual(refs(scopes))
+    expect(scopes.filter(({ kind, ref }) => kind === "PERSON" && ref !== "")).toEqual([])
+    const days = (rows) => Object.fromEntries(rows.map(({ id, absentDays }) => [id, absentDays]))
+    expect(days(tables.Participation)).toEqual(days(await db().participation.findMany({ where })))
+    expect(tables.Participation.flatMap(({ absentDays }) => absentDays)).toContain("2027-02-11")
+  })
+
   it("keeps the dinner's seats, with one reserved place named and one still open", async () => {
     const seats = await db().seatAssignment.findMany({
       where: { plan: { meetingId: ids.dinnerId } },

@@ -245,7 +245,10 @@ describe.each(releasesAfter("e991d55"))("the event files of %s", (release) => {
   if (releasesAfter("70fa522fa").includes(release))
     it("include an English conference, which is imported with all its rows", async () => {
       await emptyDatabase()
-      expect(await lostByImport(fileOf(release, "conference-event.json"))).toEqual([])
+      const lost = await lostByImport(fileOf(release, "conference-event.json"))
+      // The people of 0.5's lists lose their label, which stays as the session's text. conference.test.ts checks them.
+      const isLabel = (change: string): boolean => release === "36f3aca5a" && change.startsWith("MeetingScope.ref was ")
+      expect(lost.filter((change) => !isLabel(change))).toEqual([])
     })
 
   if (releasesAfter("36f3aca5a").includes(release))

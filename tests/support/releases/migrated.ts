@@ -58,10 +58,20 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   "0138": { "PlanVersion.snapshotStamp": null },
   // Undo history that no release after c8b65e88 could use. The marks in `HeardFact` are compared as those of 0132.
   "0145": { "CarChange.*": null, "Round.lastPlan": null },
+  // The label of a list of sign-ups is still the text of its session.
+  "0147": {
+    "MeetingScope.ref": `coalesce((SELECT "scopeText" FROM "Meeting" m WHERE m.id = t."meetingId" AND t.kind = 'PERSON'
+      AND t.role = 'ATTEND' AND "scopeText" ~ '^(Those attending on |Workshop: |Dinner$)'), ref)`,
+  },
 }
 
 /** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/conference.test.ts checks what they become. */
-const REWRITTEN: Readonly<Record<string, RegExp>> = { "0138": /Passcode: /, "0145": /"marks": \{"list"/ }
+const REWRITTEN: Readonly<Record<string, RegExp>> = {
+  "0138": /Passcode: /,
+  "0145": /"marks": \{"list"/,
+  // Undo steps with lists of sign-ups, which tests/store/core/meetings/sign-up-lists.test.ts undoes.
+  "0147": /"ref": "[^"]+", "kind": "PERSON"/,
+}
 
 export const isRewrittenSince = (schema: string, cell: string): boolean =>
   Object.entries(REWRITTEN).some(([number, cells]) => number > schema && cells.test(cell))

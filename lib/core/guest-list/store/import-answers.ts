@@ -22,11 +22,11 @@ import { writeAnswers } from "./write"
 /** Adds the file's new questions and options, and gives each option the session that it names. They stay if the import is undone. */
 export async function writeImportedQuestions(
   writing: Writing,
-  { questions, guestsAt, hasDays }: AnswerWrites,
+  { questions, guestsAt }: AnswerWrites,
 ): Promise<Outcome<unknown>> {
   const { tx, actor, event } = writing
   const eventId = event.id
-  if (questions.length === 0 && !hasDays) return accept(null)
+  if (questions.length === 0) return accept(null)
   const known = await loadQuestions(tx, eventId)
   const optionIds = new Set<string>()
   for (const [at, { id = newId(), heading, kind, labels }] of questions.entries()) {
@@ -44,23 +44,13 @@ export async function writeImportedQuestions(
     if (heading === guestsAt && !before)
       await tx.replyForm.upsert({ where: { eventId }, create: { eventId, guestsAtId: id }, update: { guestsAtId: id } })
   }
-  const before = await meetingPlansOf(eventId, tx)
-  if (
-    before.length === 0 ||
-    (optionIds.size === 0 &&
-      before.every(({ scopes }) => scopes.every(({ kind, ref }) => kind !== "PERSON" || ref === "")))
-  )
-    return accept(null)
+  const before = optionIds.size > 0 ? await meetingPlansOf(eventId, tx) : []
+  if (before.length === 0) return accept(null)
   // Whoever may import people need not be allowed to edit sessions.
   const access = await eventFor(actor, eventId, tx)
   const by = access && mayEditArea(actor, access.membership, "meetings") ? actor : { ...THE_PROGRAM, name: actor.name }
   const linked = await writeAttendeesIn(tx, by, eventId, ({ meetings }, roster) =>
-    sessionsOfOptions(
-      meetings,
-      roster,
-      roster.signUps?.filter(({ optionId }) => optionIds.has(optionId ?? "")) ?? [],
-      hasDays,
-    ),
+    sessionsOfOptions(meetings, roster, roster.signUps?.filter(({ optionId }) => optionIds.has(optionId ?? "")) ?? []),
   )
   if (linked.ok && linked.value.meetings > 0)
     await takePlacesFromProgramme(tx, before, await meetingPlansOf(eventId, tx))

@@ -27,17 +27,6 @@ async function loadOptionSignUps(tx: Tx, eventId: string): Promise<SignUp[]> {
   }))
 }
 
-/** The people whom sessions list under a label, as earlier releases have stored their sign-ups. */
-async function loadListedSignUps(tx: Tx, eventId: string): Promise<SignUp[]> {
-  const rows = await tx.$queryRaw<{ label: string; ids: string[] }[]>`
-    SELECT s.ref AS label, array_agg(DISTINCT s."participationId") AS ids FROM "Meeting" m JOIN "MeetingScope" s ON s."meetingId" = m.id
-    WHERE m."eventId" = ${eventId} AND s.kind = 'PERSON' AND s.ref <> '' GROUP BY s.ref ORDER BY s.ref`
-  return rows.map(({ label, ids }) => {
-    const [, heading, choice = null] = /^(.*?): (.+)$/.exec(label) ?? []
-    return { label, ids, heading, choice }
-  })
-}
-
 /** The people and groups that the words of a scope can name. Callers check permissions. */
 export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<MeetingRoster> {
   const eventId = event.id
@@ -51,8 +40,6 @@ export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<Meeting
   ])
   const assembly = assemblyOf(event)
   if (!eventTraits(event).hasOpenSessions) return { groups, participants, assembly }
-  const live = [...(await loadOptionSignUps(tx, eventId)), ...unitSignUps(participants)]
-  const labels = new Set(live.map(({ label }) => label))
-  const listed = (await loadListedSignUps(tx, eventId)).filter(({ label }) => !labels.has(label))
-  return { groups, participants, assembly, signUps: [...live, ...listed] }
+  const signUps = [...(await loadOptionSignUps(tx, eventId)), ...unitSignUps(participants)]
+  return { groups, participants, assembly, signUps }
 }

@@ -5,7 +5,7 @@ import type { MeetingPlan, ScopeItem } from "../schema"
 import { isPlenary, kindRules } from "../schema/kinds"
 import { isOpenSession } from "./open-session"
 import { parseScope, type ScopeRoster } from "./scope"
-import { isSignedUp, refersToSignUps, type SignUp, signUpFits, signUpItems } from "./sign-ups"
+import { refersToSignUps, type SignUp, signUpFits, signUpItem } from "./sign-ups"
 
 type Session = Pick<MeetingPlan, "title" | "kind" | "from" | "to" | "scopeText" | "scopes">
 
@@ -36,11 +36,10 @@ function isForAll(session: Session, all: readonly Session[]): boolean {
 
 /** The session with these attendees. Other roles, and people who were added singly, stay. */
 export function withAttendees<Given extends Session>(session: Given, scopeText: string, roster: ScopeRoster): Given {
-  const kept = session.scopes.filter((item) => item.role !== "ATTEND" || (item.kind === "PERSON" && !isSignedUp(item)))
+  const kept = session.scopes.filter((item) => item.role !== "ATTEND" || item.kind === "PERSON")
   const added = parseScope(scopeText, roster).items.filter(
     (item) =>
       item.kind !== "PERSON" ||
-      isSignedUp(item) ||
       !kept.some((other) => other.role === "ATTEND" && other.participationId === item.participationId),
   )
   return { ...session, scopeText, scopes: [...added, ...kept] }
@@ -88,18 +87,11 @@ export function assumedAttendees(
   return assumed
 }
 
-/** What earlier releases wrote for everybody who has a ticket for the session's day. */
-const DAY_TICKETS = /^Those attending on \w+ \w+$|^\d+月\d+日参加人员$/
-
-/**
- * The sessions that get the people of these new options, as they should be. `hasDays`: the days of people are known, so a
- * list of ticket holders gives way to everybody.
- */
+/** The sessions that get the people of these new options, as they should be. */
 export function sessionsOfOptions(
   meetings: readonly MeetingPlan[],
   roster: ScopeRoster,
   options: readonly SignUp[],
-  hasDays: boolean,
 ): MeetingPlan[] {
   const current = meetings.filter(({ cancelled }) => !cancelled)
   const texts = signUpTexts(current, { ...roster, signUps: options })
@@ -107,9 +99,8 @@ export function sessionsOfOptions(
   return current
     .filter(({ closed }) => !closed)
     .flatMap((meeting) => {
-      const isByDay = DAY_TICKETS.test(meeting.scopeText)
-      const isFree = isByDay || meeting.scopeText === everybodyText() || awaitsAttendees(meeting, roster.signUps)
-      const text = (isFree ? texts.get(meeting) : null) ?? (isByDay && hasDays ? everybodyText() : null)
+      const isFree = meeting.scopeText === everybodyText() || awaitsAttendees(meeting, roster.signUps)
+      const text = isFree ? texts.get(meeting) : null
       const next = withAttendees(meeting, text ?? meeting.scopeText, roster)
       return text || next.scopes.some(isNew) ? [next] : []
     })
@@ -124,5 +115,5 @@ export function withOption(meeting: MeetingPlan, optionId: string, roster: Scope
   const options = (roster.signUps ?? []).filter((option) => option.optionId && ids.includes(option.optionId))
   const cleared = withAttendees(meeting, "", roster)
   const scopeText = options.map(({ label }) => label).join("; ")
-  return { ...cleared, scopeText, scopes: [...options.flatMap(signUpItems), ...cleared.scopes] }
+  return { ...cleared, scopeText, scopes: [...options.map(signUpItem), ...cleared.scopes] }
 }

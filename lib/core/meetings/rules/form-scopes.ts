@@ -61,7 +61,7 @@ export function pickedOf(before: Before | null, roster: ScopeRoster): (Picked & 
   const named = meetingScopes(before.scopeText, before.chairText, roster).items
   return before.scopes.flatMap((item) => {
     const { role, kind, participationId, optional = false, moderator } = item
-    if (kind !== "PERSON" || participationId === null || isSignedUp(item)) return []
+    if (kind !== "PERSON" || participationId === null) return []
     const isPicked = optional || moderator || !named.some((other) => sameItem(other, item))
     return isPicked ? [{ role, participationId, optional, ...(moderator && { moderator }) }] : []
   })

@@ -30,8 +30,7 @@ function parseAttendees(text: string, roster: ScopeRoster, start: number | null)
         .split(/[;；\n,，、]/)
         .at(-1) ?? ""
     const last = parseScope(name, roster).items.at(-1)
-    const isCalled = (item: ScopeItem): boolean =>
-      item.kind === "PERSON" && last !== undefined && (last.ref === "" ? sameItem(item, last) : item.ref === last.ref)
+    const isCalled = (item: ScopeItem): boolean => last?.kind === "PERSON" && sameItem(item, last)
     if (!parsed.items.some(isCalled) || call.rest !== "" || (call.clock !== null && start === null))
       parsed.unreadCalls = [...(parsed.unreadCalls ?? []), (name + written).trim()]
     parsed.items = parsed.items.map((item) =>

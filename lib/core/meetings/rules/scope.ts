@@ -7,7 +7,7 @@ import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem, ScopeRole } from "../schema"
 import { isSameOrganisation, looksLikePerson, namesMeant, organisationIn, personIn } from "./person-name"
 import { plainWord, sameItem, wordMeanings } from "./scope-words"
-import { type SignUp, signUpItems, signUpNamed } from "./sign-ups"
+import { type SignUp, signUpItem, signUpNamed } from "./sign-ups"
 
 /** The people and groups that the words of a scope can name. */
 export type ScopeRoster = {
@@ -132,7 +132,7 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
   const addSignedUp = (word: string): boolean => {
     const signUp = role === "ATTEND" ? signUpNamed(word, roster.signUps) : undefined
     if (!signUp) return false
-    if (!parsed.items.some(({ ref }) => ref === signUp.label)) parsed.items.push(...signUpItems(signUp))
+    if (!parsed.items.some(({ ref }) => ref === signUp.label)) parsed.items.push(signUpItem(signUp))
     return true
   }
   const known = (word: string, mention = ""): boolean => {

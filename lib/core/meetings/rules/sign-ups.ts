@@ -4,7 +4,7 @@ import type { ScopeItem } from "../schema"
 
 /**
  * People whom a session's text can name besides groups and persons. `label` names them: "Dinner", "Workshop: Ethics". They have
- * chosen an option, or belong to a unit, or are the `ids` of a list that an earlier release has stored under this label.
+ * chosen an option or belong to a unit.
  */
 export type SignUp = {
   label: string
@@ -13,7 +13,6 @@ export type SignUp = {
   /** The question of a choice. */
   heading?: string
   optionId?: string
-  ids?: readonly string[]
 }
 
 export const DECLINES = /^(?:not?\b.*|n|n\/a|false|0|declined|maybe|tb[cd]|[-–—×✗?]|否|不.*|待定)$/iu
@@ -47,11 +46,10 @@ export const lettersOf = (text: string): string =>
 export const signUpLabel = (question: string, choice: string | null): string =>
   choice === null ? question : `${question}: ${choice}`
 
-/** The scope items of those who attend by a sign-up. */
-export function signUpItems({ label: ref, optionId, ids }: SignUp): ScopeItem[] {
+/** The scope item of those who attend by a sign-up. */
+export function signUpItem({ label: ref, optionId }: SignUp): ScopeItem {
   const item = { role: "ATTEND", ref, participationId: null } as const
-  if (ids) return ids.map((participationId) => ({ ...item, kind: "PERSON", participationId }))
-  return [optionId ? { ...item, kind: "OPTION", optionId } : { ...item, kind: "UNIT" }]
+  return optionId ? { ...item, kind: "OPTION", optionId } : { ...item, kind: "UNIT" }
 }
 
 /** The people of each unit, so that a session can name it. */
@@ -93,8 +91,8 @@ export function refersToSignUps(text: string, signUps: readonly SignUp[] = []): 
   return [...new Set(signUps.map(({ heading = "" }) => heading))].some((heading) => subjectOf(heading) === subject)
 }
 
-/** An option, or a person who is listed under the label of a sign-up. One who was added by hand has no label. */
-export const isSignedUp = ({ kind, ref }: ScopeItem): boolean => kind === "OPTION" || (kind === "PERSON" && ref !== "")
+/** True for the item of those who have chosen an option. */
+export const isSignedUp = ({ kind }: ScopeItem): boolean => kind === "OPTION"
 
 /** Each pair of a sign-up and a session that it may mean. `isCertain`: it fits no other session. `mayContain`: a part of its title is enough. */
 export function signUpFits<Session extends { title: string }>(

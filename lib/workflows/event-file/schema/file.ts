@@ -18,7 +18,8 @@ export const eventFile = z.strictObject({
   office: officeSettings.pick({ ownDays: true, severities: true }),
   tables: fileTables,
 })
-export type EventFile = z.output<typeof eventFile>
+/** `lacksStates` is not in the file. `upgradeEventFile` sets it for `finishUpgrade`. */
+export type EventFile = z.output<typeof eventFile> & { readonly lacksStates?: true }
 
 /** With `startsOn` the plan alone is taken over for another time, under `title`. */
 export const nextTime = z.object({

@@ -7,7 +7,6 @@ import { isCopyShared } from "@/lib/core/events/store/create"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
 import { keepCheckers } from "@/lib/core/events/store/members"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
-import { deriveStates } from "@/lib/core/meeting-state/store"
 import { rewriteHolds } from "@/lib/core/meetings/store/holds"
 import { openMeetings } from "@/lib/core/meetings/store/open"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
@@ -30,6 +29,7 @@ import { withNewIds } from "../rules/rewrite"
 import { signedFromFile } from "../rules/signed"
 import type { copyEventInput, EventFile, NextTime } from "../schema/file"
 import { FILE_TABLES, type FileTables } from "../schema/tables"
+import { finishUpgrade } from "./upgrade"
 
 /**
  * What the installation has already, as its id by the file's: venues and rooms of the same name, and the same persons if the
@@ -138,7 +138,7 @@ export type ImportedEvent = {
  * Makes a new event of a file, in one transaction. Nobody is sent anything. Rooms that are taken show as conflicts. Refusals:
  * not_allowed, event_file_wrong.
  */
-export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next: NextTime, now: Date) =>
+export const importEvent = (actor: Actor, file: Pick<EventFile, "tables" | "lacksStates">, next: NextTime, now: Date) =>
   ledgerTransaction<ImportedEvent, Refusal>(async (tx) => {
     if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
     const { startsOn, title } = next
@@ -168,8 +168,7 @@ export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next:
     }
     const newRoomIds = tables.Room.map(({ id }) => id).filter((id) => !existing.has(id))
     await dropMissingPictures(tx, event.id, newRoomIds)
-    // Files of earlier releases hold no states of meetings, only the records that show them.
-    if (tables.MeetingState.length === 0) await deriveStates(tx, event.id)
+    await finishUpgrade(tx, event.id, file)
     if (event.kind !== "visit" && (await isCopyShared(tx, file.tables.Event[0]?.id ?? "")))
       await tx.event.update({ where: { id: event.id }, data: { shared: true } })
     const source = planned?.source

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest"
 import { meetingStates, stateOfMeeting } from "@/lib/core/meeting-state/queries"
-import { deriveStates } from "@/lib/core/meeting-state/store"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { bookFor, registerWords } from "@/lib/day/attendance/queries/book"
 import { bookRemark } from "@/lib/day/attendance/rules/papers"
@@ -20,6 +19,9 @@ import { nounSentence } from "@/lib/platform/noun-words"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { ownDays } from "@/lib/session/itineraries/rules/own-days"
 import { commandNews } from "@/lib/workflows/command-board/queries/board"
+import { exportEvent } from "@/lib/workflows/event-file/store/export"
+import { uploadEvent } from "@/lib/workflows/event-file/store/import"
+import { finishUpgrade } from "@/lib/workflows/event-file/store/upgrade"
 import { stillOpenAt } from "@/lib/workflows/proceedings/queries"
 import { changeStateInput } from "@/lib/workflows/proceedings/schema"
 import { changeMeetingState, pressSteps } from "@/lib/workflows/proceedings/store"
@@ -50,7 +52,7 @@ async function meetingDay() {
     async derived() {
       const kept = await db().meetingState.findMany({ where: { eventId } })
       await db().meetingState.deleteMany({ where: { eventId } })
-      await deriveStates(db(), eventId)
+      await finishUpgrade(db(), eventId, { lacksStates: true })
       const { phase } = await stateOfMeeting(ask.meetingId)
       await db().meetingState.deleteMany({ where: { eventId } })
       await db().meetingState.createMany({ data: kept })
@@ -179,4 +181,19 @@ test("somebody whose leave waits for approval is named as such at closing and in
   const lines = (await bookFor(day.organiser, day.ask, onTheDay("09:40")))?.lines ?? []
   const remarks = lines.map((line) => [line.person.name, bookRemark(line, registerWords("zh-CN"))])
   expect(Object.fromEntries(remarks)).toMatchObject({ 张三: "请假待审批", 赵四: "" })
+})
+
+test("an event file from before states were kept gets those that its records show, and a later file keeps its own", async () => {
+  const { organiser, eventId, send, device, scan } = await openingDay()
+  await send(await device(), [scan("李龚")])
+  const now = onTheDay("09:00")
+  const exported = await exportEvent(organiser, eventId, { personalData: true, packed: false }, now)
+  const file = JSON.parse(String(exported?.bytes))
+  async function phasesWith(MeetingState: [] | undefined) {
+    const bytes = Buffer.from(JSON.stringify({ ...file, tables: { ...file.tables, MeetingState } }))
+    const made = accepted(await uploadEvent(organiser, bytes, { startsOn: "", title: "" }, now))
+    return (await db().meetingState.findMany({ where: { eventId: made.eventId } })).map(({ phase }) => phase)
+  }
+  expect(await phasesWith(undefined)).toEqual(["doorsOpen"])
+  expect(await phasesWith([])).toEqual([])
 })

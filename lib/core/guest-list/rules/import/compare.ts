@@ -82,7 +82,7 @@ const newsFinder =
     const text = textOf(values)
     const isRepeated = text === (earlier[key] ?? "")
     if (!isRepeated) found.inFile[key] = text
-    // An answer without any origin, as in an event file, was entered if the last file had another.
+    // An answer without an origin, such as that of a newcomer who was placed in a session, was entered if the last file had another.
     const isUnexplained = who && !filed.get(who.id)?.includes(answer) && textOf(stored) !== (earlier[key] ?? "")
     const origin = entered.get(who?.id ?? "")?.[answer] ?? about.origin ?? (isUnexplained ? UNKNOWN_ORIGIN : undefined)
     if (areSame(values, stored) || (isRepeated && (!origin || text === ""))) return false

@@ -30,7 +30,6 @@ export type AnswerWrites = {
   readonly links: readonly PartnerChange[]
   readonly guestsAt: string | null
   readonly read: readonly string[]
-  readonly hasDays: boolean
 }
 
 const OCCASION = /dinner|banquet|gala|lunch|reception|party|宴|酒会/i
@@ -195,7 +194,6 @@ export class AnswerImport {
       links: this.#links,
       read: this.#read,
       guestsAt: named?.heading ?? rows.find(({ guestAt }) => guestAt)?.guestAt ?? null,
-      hasDays: rows.some(({ absentDays }) => absentDays),
     }
   }
 }

@@ -1,10 +1,12 @@
 // The one place where an event file of an earlier release becomes a file of today. Each step gives what the database's migration
-// gives, and recognises an earlier file by the fields that it lacks.
+// gives, and recognises an earlier file by the fields that it lacks, or by values that are no longer written.
 
 import type { AnyRows } from "@/lib/kernel/tables/table"
 import type { EventFile } from "../../schema/file"
+import { withAbsentDays } from "./absent-days"
 import { withFreeSeating } from "./free-seating"
 import { withJoiningDetails } from "./joining-details"
+import { withoutListLabels } from "./sign-up-lists"
 import { withAnnouncementColumns } from "./task-marks"
 
 /** By table, the fields that earlier releases wrote and today's schema refuses. */
@@ -12,7 +14,18 @@ const RETIRED: Readonly<Record<string, readonly string[]>> = { Task: ["told"] }
 
 /** `written`: the rows as the file has them, with their retired fields and without defaults. */
 type Step = (file: EventFile, written: AnyRows) => EventFile
-const STEPS: readonly Step[] = [withFreeSeating, withJoiningDetails, withAnnouncementColumns]
+
+/** Only the database can derive the states of meetings, which store/upgrade.ts does after the import. */
+const markMissingStates: Step = (file, written) => (written.MeetingState ? file : { ...file, lacksStates: true })
+
+const STEPS: readonly Step[] = [
+  withFreeSeating,
+  withJoiningDetails,
+  withAnnouncementColumns,
+  withAbsentDays,
+  withoutListLabels,
+  markMissingStates,
+]
 
 /** The tables of a file that is yet to be validated, without their retired fields. */
 export function withoutRetiredFields(tables: unknown): unknown {
