@@ -38,12 +38,10 @@ test("a column 议程 is split into items at numbers, line breaks and semicolons
   expect((await seen("长".repeat(301))).counts).toMatchObject({ error: 1 })
 })
 
-test("an agenda takes the place of the same note, is taken back, and spares what was entered by hand", async () => {
+test("an agenda is taken back, and spares what was entered by hand", async () => {
   const { eventId, actor, take, state, titles, seen } = await stage()
   await expectWayBack(actor, [() => take("甲；乙", "备注"), () => take("甲；乙"), () => take("乙；丙")], state)
-  accepted(await take("甲；乙", "备注"))
   accepted(await take("甲；乙"))
-  expect(await state()).toMatchObject([{ note: "" }])
   const ofEvent = { meeting: { eventId } }
   await db().agendaItem.updateMany({ where: { ...ofEvent, title: "乙" }, data: { speaker: "王伟", minutes: 20 } })
   accepted(await take("乙；丁"))

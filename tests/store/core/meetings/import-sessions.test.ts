@@ -72,27 +72,6 @@ test.each([
   expect(await counts(file)).toMatchObject({ create: 0, update: 0, unchanged: expected.length })
 })
 
-test("a session whose speakers an earlier release stored as chairs, and its description as the note, is put right", async () => {
-  const { eventId, take, sessions, counts } = await stage()
-  const chair = "Ada Quill, Ben Rook"
-  await take(fileOf("old.csv", "Date,Time,Title,Chair,Note", `2027-01-12,9:00-10:00,Old maps,"${chair}",One Two`))
-  const [{ id, from, to }] = await sessions()
-  const imported = { title: "Old maps", kind: "Workshop", time: `${from}-${to}`, chair, note: "One Two" }
-  const keptColumns = [{ heading: "Track", text: "Paper" }]
-  await db().meeting.update({ where: { id }, data: { kind: "Workshop", imported, keptColumns } })
-  const file = fileOf(
-    "new.csv",
-    "Date,Time,Title,Type,Track,Speakers,Description",
-    `2027-01-12,9:00-10:00,Old maps,Workshop,Paper,"${chair}","One\nTwo"`,
-  )
-  await take(file)
-  expect(await sessions()).toMatchObject([
-    { ...FIELDS, id, kind: "Workshop", freeSeating: false, people: SPEAKERS, chairText: "" },
-  ])
-  expect((await meetingPlansOf(eventId))[0].keptColumns).toBeUndefined()
-  expect(await counts(file)).toMatchObject({ update: 0, unchanged: 1 })
-})
-
 test("an invitation in a calendar entry becomes the joining details, which a later file changes unless they were edited", async () => {
   const withInvitation = (passcode: string) =>
     fileOf(

@@ -247,6 +247,6 @@ test("an upgrade takes what stands there for what the file said, but where someb
   await ask(process.env.DATABASE_URL ?? "", migration.split(/^ALTER TABLE .*$/m)[1] ?? "")
   for (const [at, { id, startsAt, imported }] of (await said()).entries()) {
     if (id === moved?.id) expect(imported).toEqual({})
-    else if (startsAt) expect({ speaker: "", ...imported }).toMatchObject(before[at]?.imported as object)
+    else if (startsAt) expect(imported).toMatchObject(before[at]?.imported as object)
   }
 })

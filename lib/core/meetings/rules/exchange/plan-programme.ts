@@ -7,7 +7,6 @@ import type { MeetingPlan, ScopeItem } from "../../schema"
 import { type KindNames, kindFromWords, usualWord } from "../../schema/kinds"
 import { itemsIn, namesText } from "../import/billed"
 import { type ImportedMeeting, partsByHand, partsOf, type Told } from "../import/by-hand"
-import { isFromEarlierRelease, keepStoredKind, withoutRoomsOfCopies } from "../import/earlier-release"
 import type { FieldChange } from "../import/schema"
 import { roomIdsOf } from "../rooms"
 import { indexRoster, type RosterIndex } from "../roster-index"
@@ -102,8 +101,7 @@ function roomOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, mean
 function otherRoomsOf({ otherRooms }: ProgrammeMeeting, found: MeetingPlan | undefined, input: Input): RoomMatch[] {
   const read = otherRooms?.map((name): RoomMatch => input.meant.get(name) ?? { kind: "none" })
   if (!read || (found && read.some(({ kind }) => kind === "undecided"))) return (found?.otherRoomIds ?? []).map(roomAt)
-  const isFree = (roomId: string): boolean => !found || withoutRoomsOfCopies([roomId], found, input.existing).length > 0
-  return read.filter((room) => room.kind !== "none" && (room.kind !== "room" || isFree(room.roomId)))
+  return read.filter(({ kind }) => kind !== "none")
 }
 
 function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, index: number, input: Input) {
@@ -123,7 +121,7 @@ function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, in
   const billed = format === "ics" ? splitBilledLines(description) : { speaker: "", moderator: "", description }
   const values: ProgrammeValues = {
     title: incoming.title.slice(0, LIMITS.title),
-    kind: keepStoredKind(kind, found?.kind ?? "") || found?.kind || "OTHER",
+    kind: kind || found?.kind || "OTHER",
     // A calendar gives a kind of the office's own as a category, like a track.
     track: (incoming.track === found?.kind ? "" : incoming.track.slice(0, LIMITS.track)) || (found?.track ?? ""),
     description: isOwn ? (own.description ?? "") : billed.description.slice(0, LIMITS.description),
@@ -196,9 +194,7 @@ function keepByHand(values: ProgrammeValues, found: MeetingPlan, index: number, 
   const imported = input.imported?.get(found.id)
   // A meeting no file has named yet went out from here: whoever changed the file meant it.
   if (imported?.title === undefined) return values
-  const parts = partsByHand(toldOf(values, found), found, imported, namesInRoster(input.roster)).filter(
-    (part) => part !== "speaker" || !isFromEarlierRelease(imported),
-  )
+  const parts = partsByHand(toldOf(values, found), found, imported, namesInRoster(input.roster))
   const all = changesOf(found, values, input)
   const byHand = all.filter(({ field }) => parts.some((part) => part === field))
   const stays = new Set(byHand.filter((change) => !input.takes?.(index, change)).map(({ field }) => field))

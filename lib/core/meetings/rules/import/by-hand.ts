@@ -82,7 +82,7 @@ export function saidOf(
   const has = (part: RowPart): boolean =>
     !columns || columns.has(part) || part === "title" || (part === "time" && columns.has("from"))
   const given = Object.entries(partsOf(entry, nameOf)).filter(([part]) => has(part as RowPart))
-  return { speaker: "", ...before, ...Object.fromEntries(given) }
+  return { ...before, ...Object.fromEntries(given) }
 }
 
 /** The parts of a meeting entered by hand since the last import, in which the file differs. */

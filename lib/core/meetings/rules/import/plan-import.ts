@@ -13,13 +13,11 @@ import { usualWord } from "../../schema/kinds"
 import { takeInvitation } from "../exchange/invitation"
 import { roomIdsOf } from "../rooms"
 import { sameItem } from "../scope-words"
-import { isSignedUp } from "../sign-ups"
 import { maskJoinDetails, timeWords } from "../summary"
-import { agendaIn, agendaText, reportersIn, withKnownItems } from "./agenda"
+import { agendaText, reportersIn, withKnownItems } from "./agenda"
 import { itemsIn, linkAsBefore, type NameOf, namesText, PEOPLE_PARTS, peoplePartOf } from "./billed"
 import { type ImportedMeeting, partsByHand, saidOf, type Told, withParts } from "./by-hand"
 import { closedRows } from "./closed-rows"
-import { keepStoredKind, withFormerColumns, withoutNewFields, withoutRoomsOfCopies } from "./earlier-release"
 import { perhapsMoved } from "./moved"
 import type { FieldChange, Place, ScheduleEntry, ScheduleProblem, ScheduleRead } from "./schema"
 
@@ -74,7 +72,7 @@ export type ScheduleImport = {
 const dayKey = (title: string, from: number | null, zone: Zone): string =>
   `${title}|${from === null ? "" : `${dayOf(fromMinutes(from), zone)} ${from}`}`
 
-/** A note has spaces where its cell had lines. */
+/** The words of an agenda, without spaces and punctuation. */
 const bare = (agenda: MeetingPlan["agenda"]): string => agendaText(agenda).replace(/[\s；。，]/gu, "")
 
 /** The `stored` speakers, with those whom a new agenda names in place of those whom the `former` one named. */
@@ -102,13 +100,11 @@ function completed(
 ): ScheduleEntry {
   if (!columns || entry.row === 0) return entry
   const has = (...fields: string[]): boolean => fields.some((field) => columns.has(field))
-  // Earlier releases read a column 议程 as the note.
-  const isAgendaInNote = entry.agenda.length > 0 && bare(agendaIn(found.note)) === bare(entry.agenda)
   const whole: ScheduleEntry = {
     ...entry,
     code: has("code") ? entry.code : found.code,
     parentCode: has("code", "parent") ? entry.parentCode : parentCode,
-    kind: has("kind") ? keepStoredKind(entry.kind, found.kind) : found.kind,
+    kind: has("kind") ? entry.kind : found.kind,
     track: has("track") ? entry.track : (found.track ?? ""),
     description: has("description") ? entry.description : (found.description ?? ""),
     otherRoomIds: has("room") ? entry.otherRoomIds : (found.otherRoomIds ?? []),
@@ -118,7 +114,7 @@ function completed(
     scopeText: has("scope") ? entry.scopeText : found.scopeText,
     chairText: has("chair") ? entry.chairText : found.chairText,
     agenda: has("agenda") ? withKnownItems(entry.agenda, found.agenda) : found.agenda,
-    note: has("note") ? entry.note : isAgendaInNote ? "" : found.note,
+    note: has("note") ? entry.note : found.note,
     dress: has("dress") ? entry.dress : found.dress,
   }
   const linked = linkAsBefore(entry.scopes, found.scopes, nameOf)
@@ -130,7 +126,7 @@ function completed(
     if (!has(part))
       return part === "speaker" && hasNewAgenda ? withNewReporters(stored, read, found.agenda, nameOf) : stored
     if (part === "speaker" || part === "moderator" || !isSameText[part]) return read
-    const byHand = stored.filter((item) => item.kind === "PERSON" && !isSignedUp(item))
+    const byHand = stored.filter((item) => item.kind === "PERSON")
     return [...read, ...byHand.filter((item) => !read.some((other) => sameItem(item, other)))]
   })
   return { ...whole, scopes }
@@ -198,10 +194,9 @@ export function planImport(
     const earlier = moved.get(incoming)
     const found = earlier && isMoved?.(incoming) ? earlier : sameAs(incoming)
     const known = found && imported.get(found.id)
-    const given = read.columns.get(incoming.sheet)
-    const columns = given && withFormerColumns(given, known ?? {})
+    const columns = read.columns.get(incoming.sheet)
     const stored = (found && !used.has(found.id) && found.keptColumns) || []
-    const keeps = updateKept(withoutNewFields(stored, columns), keptAt(incoming))
+    const keeps = updateKept(stored, keptAt(incoming))
     const { joining, mark } = takeInvitation(incoming.joining, found, known)
     const provenance = { keeps, said: { ...saidOf(incoming, columns, known ?? {}, nameOf), ...mark } }
     if (!found || used.has(found.id))
@@ -211,8 +206,7 @@ export function planImport(
     if (incoming.row === 0)
       return { entry: incoming, action: "unchanged", meetingId: found.id, changes: [], ...provenance }
     const parentCode = found.parentId === null ? "" : (codeOf.get(found.parentId) ?? "")
-    const otherRoomIds = withoutRoomsOfCopies(incoming.otherRoomIds, found, existing)
-    const whole = completed({ ...incoming, otherRoomIds, joining }, found, parentCode, columns, nameOf)
+    const whole = completed({ ...incoming, joining }, found, parentCode, columns, nameOf)
     const before = view(found, parentCode)
     const stays = (known ? partsByHand(whole, found, known, nameOf) : []).filter(
       (field) => !takes(incoming, { field, from: before[field], to: view(whole, whole.parentCode)[field] }),
@@ -230,10 +224,7 @@ export function planImport(
     if (joining && !hasSameJoinDetails(found, joining))
       changes.push({ field: "joinUrl", from: maskJoinDetails(found), to: maskJoinDetails(joining) })
     const action = changes.length + keeps.changes.length > 0 ? "update" : "unchanged"
-    // A note that has become the agenda was not emptied by hand.
-    const isNoteGone = entry.note === "" && found.note !== ""
-    const fileParts = isNoteGone ? { ...provenance.said, note: "" } : provenance.said
-    return { entry, action, meetingId: found.id, changes, keeps, said: fileParts }
+    return { entry, action, meetingId: found.id, changes, ...provenance }
   })
   const refused = closedRows(matched, existing, zone)
   for (const { meetingId } of refused) used.add(meetingId)

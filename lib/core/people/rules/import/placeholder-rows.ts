@@ -90,11 +90,7 @@ export function matchPlaceholders(
   existing: readonly ListedPerson[],
   imported: ReadonlyMap<string, Imported>,
 ): Map<Entry, ListedPerson> {
-  const places = groupedBy(existing, ({ id, name: listedName, unit }) => {
-    const name = imported.get(id)?.name ?? listedName
-    // Earlier releases stored such a place as a person.
-    return isGuestOfUnit(name, unit) ? unit : name
-  })
+  const places = groupedBy(existing, ({ id, name }) => imported.get(id)?.name ?? name)
   const matched = new Map<Entry, ListedPerson>()
   for (const entry of entries.filter(({ placeholder }) => placeholder)) {
     const listed = places.get(entry.values.unit)?.shift()
