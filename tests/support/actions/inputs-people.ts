@@ -5,7 +5,8 @@ const { eventId, groupId, personId, thirdPersonId, otherEventId, strangePersonId
 const texts = { ethnicity: "汉族", unit: "县医院", post: "医生", phone: "", email: "", duty: "", diet: "", remark: "" }
 const standing = { category: "DEPUTY", groupId, rank: null, presidiumDuty: "", executiveGroup: "", listNumber: 9 }
 const needs = { accessNeeds: "", wheelchair: false, nearExit: false, companions: 0 }
-const person = { name: "新代表", sex: "FEMALE", ...texts, ...standing, ...needs }
+const atEvent = { tableName: "", honorific: "", attendsOnline: false }
+const person = { name: "新代表", sex: "FEMALE", ...texts, ...atEvent, ...standing, ...needs }
 const file = () => new File(["姓名,类别\n赵新,出席\n"], "roster.csv", { type: "text/csv" })
 const group = { kind: "DELEGATION", shortName: "" }
 const OF_ORDINARY = { mayRefuse: ["no_guest_list"] }

@@ -114,7 +114,7 @@ export const ROSTER_ORDER: Readonly<Record<string, (a: RosterPerson, b: RosterPe
   duty: (a, b) => byText(a.duty, b.duty),
   phone: (a, b) => byText(a.phone, b.phone),
   email: (a, b) => byText(a.email, b.email),
-  tableName: ({ tableName: a = "" }, { tableName: b = "" }) => (a && b ? NATURAL.compare(a, b) : byText(a, b)),
+  tableName: ({ tableName: a }, { tableName: b }) => (a && b ? NATURAL.compare(a, b) : byText(a, b)),
   attendsOnline: (a, b) => Number(!a.attendsOnline) - Number(!b.attendsOnline),
   diet: (a, b) => byText(a.diet, b.diet),
   accessNeeds: (a, b) => byText(a.accessNeeds, b.accessNeeds),

@@ -56,7 +56,8 @@ const coded = (choices: readonly string[]) => ({ kind: "choice", choices, coded:
  * All fields of a person, one entry each. The form, export, the data shown to door staff, the data for rules
  * and published versions, and copying to other events all follow from this table. Every change is audited. To add a
  * field, add a column in prisma/schema/people.prisma with a migration, an entry here, its text
- * `people.fields.<field>`, and its column in rules/import/columns.ts.
+ * `people.fields.<field>`, and its column in rules/import/columns.ts. The migration also gives the field to the undo steps
+ * that hold whole people, as 0147 does.
  */
 export const FIELDS = {
   name: {
@@ -183,25 +184,12 @@ export const FIELDS = {
     bulk: true,
     width: 12,
   },
-  /** The number or name of their table at a meal. Older clients do not send it. */
-  tableName: {
-    ...line(TABLE_NAME_LIMIT),
-    owner: "participation",
-    open: true,
-    bulk: true,
-    width: 16,
-    input: z.string().trim().max(TABLE_NAME_LIMIT).optional(),
-  },
-  /** Dr, Lady, 女士: how this event's stationery addresses them. Older clients do not send it. */
-  honorific: {
-    ...line(HONORIFIC_LIMIT),
-    owner: "participation",
-    open: true,
-    width: 10,
-    input: z.string().trim().max(HONORIFIC_LIMIT).optional(),
-  },
-  /** They join by link wherever a meeting has one. Older clients do not send it. */
-  attendsOnline: { ...tick, owner: "participation", open: true, bulk: true, width: 10, input: z.boolean().optional() },
+  /** The number or name of their table at a meal. */
+  tableName: { ...line(TABLE_NAME_LIMIT), owner: "participation", open: true, bulk: true, width: 16 },
+  /** Dr, Lady, 女士: how this event's stationery addresses them. */
+  honorific: { ...line(HONORIFIC_LIMIT), owner: "participation", open: true, width: 10 },
+  /** They join by link wherever a meeting has one. */
+  attendsOnline: { ...tick, owner: "participation", open: true, bulk: true, width: 10 },
   /** A code, or free text. */
   diet: { ...line(NEEDS_LIMIT), ...coded(DIETS), owner: "participation", bulk: true, width: 8 },
   /** As the person wrote them. Seating reads the two ticks below. */

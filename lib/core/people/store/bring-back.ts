@@ -5,7 +5,6 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { participantInput } from "../schema"
-import { BLANK_PERSON } from "../schema/fields"
 import type { PersonChange } from "../schema/step"
 import { LAST_ADDRESS } from "./addresses"
 import type { EditRefusal } from "./edit"
@@ -30,8 +29,7 @@ export async function bringBack(
   )
   const taskRows: RemovedRows[] = []
   for (const { id, personId, name, after } of people) {
-    // A step of an earlier release lacks the fields that were added since.
-    const values = participantInput.parse({ ...BLANK_PERSON, ...after })
+    const values = participantInput.parse(after)
     if (values.groupId !== "" && !groups.has(values.groupId)) return refuse({ code: "no_such_group" })
     const person = await tx.person.findUnique({
       where: { id: personId },

@@ -10,13 +10,4 @@ export const personData = (values: Pick<PersonValues, OfPerson>) => pick(values,
 
 /** The columns stored with the participation in one event. The group is stored by id. */
 export const participationData = (values: Pick<PersonValues, OfParticipation> | ParticipantInput) =>
-  pick(
-    {
-      groupRole: null,
-      ...values,
-      tableName: values.tableName ?? "",
-      honorific: values.honorific ?? "",
-      attendsOnline: values.attendsOnline ?? false,
-    },
-    PARTICIPATION_FIELDS,
-  )
+  pick({ groupRole: null, ...values }, PARTICIPATION_FIELDS)

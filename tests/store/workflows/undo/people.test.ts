@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs"
 import { beforeEach, expect, it } from "vitest"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { type ParticipantPatch, participantInput } from "@/lib/core/people/schema"
@@ -11,7 +12,7 @@ import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { deputy, event, organiser } from "@/tests/store/core/meetings/stage"
 import { code } from "@/tests/store/seating/session"
-import { freshDatabase } from "@/tests/support/database"
+import { asOwner, freshDatabase } from "@/tests/support/database"
 
 freshDatabase()
 
@@ -143,4 +144,19 @@ it("nothing of an erased person can be brought back", async () => {
   expect((await erasePerson(actor, { eventId, participationId: first })).ok).toBe(true)
   expect((await offered()).undo).toHaveLength(1)
   expect(JSON.stringify(await db().step.findMany({ select: { data: true, words: true } }))).not.toContain("曾用名甲")
+})
+
+it("a step that was stored before some fields existed brings its people back after the upgrade", async () => {
+  await edit(actor, ids[0], { post: "主任" })
+  const before = await people()
+  expect(code(await deleteParticipants(actor, { eventId, ids: ids.slice(0, 1) }))).toBe("ok")
+  const after = await people()
+  await asOwner(`UPDATE "Step" SET data = jsonb_set(data, '{people,0,before}',
+    (data #> '{people,0,before}') - '{accessNeeds,groupRole,tableName,honorific,attendsOnline}'::text[])
+    WHERE "eventId" = '${eventId}'`)
+  await asOwner(readFileSync("prisma/migrations/0147_sign_up_lists_and_steps/migration.sql", "utf8"))
+  expect(code(await press())).toBe("ok")
+  expect(await people()).toEqual(before)
+  expect(code(await press(actor, true))).toBe("ok")
+  expect(await people()).toEqual(after)
 })

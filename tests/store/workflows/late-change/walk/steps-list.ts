@@ -107,6 +107,7 @@ const inDirectory = async (scene: Scene): Promise<string> =>
 
 const NO_NEEDS = { wheelchair: false, nearExit: false, companions: 0, diet: "", accessNeeds: "", remark: "" }
 const NO_OFFICE = { groupId: "", rank: null, duty: "", presidiumDuty: "", executiveGroup: "", listNumber: 99 }
+const IN_PERSON = { tableName: "", honorific: "", attendsOnline: false }
 
 export const LIST_STEPS: readonly Step[] = [
   step("added", "desk", "a guest on the rostrum", (scene) =>
@@ -114,7 +115,7 @@ export const LIST_STEPS: readonly Step[] = [
   ),
   step("added", "form", "a guest", (scene) => {
     const person = { ...newcomer(scene), sex: "MALE", ethnicity: "", unit: "县医院", phone: "", category: "INVITED" }
-    const form = { eventId: scene.eventId, ...person, ...NO_NEEDS, ...NO_OFFICE }
+    const form = { eventId: scene.eventId, ...person, ...NO_NEEDS, ...NO_OFFICE, ...IN_PERSON }
     return adding(scene, () => press(scene.organiser, people.createParticipantAction, form))
   }),
   step("added", "import", "a guest", (scene) => {
