@@ -81,7 +81,7 @@ export async function roomObstacle(tx: Tx, meeting: Meeting): Promise<"requested
 export const hasGoneOut = async (eventId: string, tx: Tx = db()): Promise<boolean> =>
   (await tx.planVersion.count({ where: { eventId, status: { in: ["PUBLISHED", "PROPOSED"] } } })) > 0
 
-/** Earlier releases gave every small meeting a chart, whatever `freeSeating` said. */
+/** A chart outweighs `freeSeating`, because an undo on the schedule can bring back free seating and leave the chart. */
 export const assignsSeats = async (
   tx: Tx,
   { id, freeSeating }: Pick<Meeting, "id" | "freeSeating">,
