@@ -1,7 +1,12 @@
+import { z } from "zod"
 import type { AnyRows } from "@/lib/kernel/tables/table"
 import { dayOf } from "@/lib/kernel/zoned"
-import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import type { EventFile } from "../../schema/file"
+
+const ids = z.array(z.string()).default([])
+const publishedSessions = z
+  .array(z.object({ id: z.string(), startsAt: z.iso.datetime().nullable(), attend: ids, notOpenTo: ids }))
+  .catch([])
 
 /** Files of releases up to 0.5 do not say on which days people come. As in the database's upgrade, the newest published plan tells. */
 export function withAbsentDays(file: EventFile, written: AnyRows): EventFile {
@@ -14,10 +19,10 @@ export function withAbsentDays(file: EventFile, written: AnyRows): EventFile {
     tables.MeetingScope.filter(({ role, kind }) => role === "ATTEND" && kind !== "PERSON").map((row) => row.meetingId),
   )
   const missed = new Map<string, Set<string>>()
-  const sessions = planFormat
-    .open(newest.snapshot)
-    .meetings.map((meeting) => ({ ...meeting, day: meeting.startsAt && dayOf(new Date(meeting.startsAt), event.zone) }))
-  for (const { day, notOpenTo = [] } of sessions) {
+  const sessions = publishedSessions
+    .parse(Object(newest.snapshot).meetings)
+    .map((meeting) => ({ ...meeting, day: meeting.startsAt && dayOf(new Date(meeting.startsAt), event.zone) }))
+  for (const { day, notOpenTo } of sessions) {
     if (!day) continue
     const called = new Set(
       sessions.filter((other) => other.day === day && forGroups.has(other.id)).flatMap(({ attend }) => attend),
