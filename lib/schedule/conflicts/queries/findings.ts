@@ -52,9 +52,10 @@ export async function findingsFor(actor: Actor, eventId: string, tx?: Tx): Promi
   const { plan, findings } = await judgedFindings(access.event, tx)
   return {
     event: access.event,
+    // A spreadsheet's further columns may hold a passcode under any heading.
     plan: maySeeJoinDetails(actor, access.membership)
       ? plan
-      : { ...plan, meetings: plan.meetings.map(hideJoinDetails) },
+      : { ...plan, meetings: plan.meetings.map(({ keptColumns: _, ...meeting }) => hideJoinDetails(meeting)) },
     findings,
     open: findings.filter((finding) => finding.waived === null).length,
     mayEdit: mayEditArea(actor, access.membership, "meetings"),

@@ -41,6 +41,7 @@ export const SECRETS = {
   joinNumber: { text: "582-316-907", for: ["administrator", "checker"] },
   joinPasscode: { text: "Hq7tR2x", for: ["administrator", "checker"] },
   joinDialIn: { text: "+86 755 5550 0142", for: ["administrator", "checker"] },
+  sessionColumn: { text: "Kestrel908", for: ["administrator", "checker"] },
   phone: { text: "13712349876", for: RUNS },
   email: { text: "zhaosi@home.example", for: RUNS },
   remark: { text: "自带胰岛素", for: RUNS },
@@ -80,6 +81,7 @@ export async function eventWithSecrets() {
         joinNumber: SECRETS.joinNumber.text,
         joinPasscode: SECRETS.joinPasscode.text,
         joinDialIn: SECRETS.joinDialIn.text,
+        keptColumns: [{ heading: "Host key", text: SECRETS.sessionColumn.text }],
       },
     }),
   )
