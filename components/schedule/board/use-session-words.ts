@@ -5,6 +5,7 @@ import { useMemo } from "react"
 import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import { type Billing, type SessionPerson, sessionPeople } from "@/lib/core/meetings/rules/session-people"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import type { Scene } from "./scene"
 
 export type SessionWords = {
@@ -45,8 +46,9 @@ export function useSessionWords({ words, places, roomName }: Scene): SessionWord
       },
       places: ({ id }) => (places[id] ? t("places", places[id]) : ""),
       rooms: (meeting) =>
-        [...roomIdsOf(meeting).map(roomName), ...(meeting.joinUrl ? [t("online")] : [])].join(t("touches.comma")) ||
-        roomName(null),
+        [...roomIdsOf(meeting).map(roomName), ...(canJoinOnline(meeting) ? [t("online")] : [])].join(
+          t("touches.comma"),
+        ) || roomName(null),
     }
   }, [t, billed, roster, places, roomName])
 }

@@ -35,7 +35,7 @@ export async function tablesOf(file: string, { answers, locale, passBigSheets }:
   }
   const decoding = tables.value[0]?.decoding
   const sample = decoding?.samples.find((each) => each.encoding === decoding.encoding)
-  if (sample && !encoding) {
+  if (sample && sample.encoding !== "utf-8" && !encoding) {
     const example = `--answer "${name}=big5"`
     const values = { file: name, encoding: sample.encoding.toUpperCase(), sample: sample.text, example }
     console.error(wordsFor(locale, "commands.input")("encoding_detected", values))

@@ -1,6 +1,7 @@
 import { LOCALES } from "../locale"
 import { JOIN_LIMITS, type JoinDetails } from "./details"
 import { replaceLinks } from "./links"
+import { VIDEO_SERVICES } from "./words"
 
 /** `phoneCode` is typed after dialling. */
 type Kind = "number" | "passcode" | "phoneCode" | "phone"
@@ -17,6 +18,7 @@ const PASSCODE = new RegExp(
   "iu",
 )
 const NUMBER = /^([^\d+]{1,40}?)[:： ]*(\d[\d -]{7,18}\d)\.?$/u
+const SERVICE_NUMBER = new RegExp(String.raw`^(?:(?:${VIDEO_SERVICES})[:： ]*)?(\d[\d -]{7,18}\d)$`, "iu")
 const LABELLED_WORD = /^[^\d:：]{1,30}[:：] ?([!-~]{4,64})$/u
 const PHONE_CODE = /^[^\d+]{1,40}\d[\d ]{3,20}#$|^PIN[:：]? ?\d[\d ]{3,20}$/u
 /** An international number, or a national one that dials a code after commas. A label or its country may come first. */
@@ -32,12 +34,16 @@ export const digitsOf = (text: string): string => text.replace(/\D/g, "")
 /** A passcode may follow a link on its line. */
 const AFTER_LINK = new RegExp(String.raw`\0[,;]? ?(?=${PASSCODE_WORDS})`, "giu")
 
-/** The phrases of a line, without links, bullets and invisible marks. */
+/** Brackets with a passcode in them set it off from the words around them. */
+const BRACKETED = new RegExp(`[(（]([^()（）]{0,100}(?:${PASSCODE_WORDS})[^()（）]{1,100})[)）]`, "giu")
+
+/** The phrases of a line, without links, bullets and invisible marks. One that leads to a link ends in a colon. */
 export const splitPhrases = (line: string): string[] =>
   replaceLinks(line.replace(/<(?:tel|sip|mailto):[^<>]{0,200}>|\p{Cf}/gu, ""), "\0")
+    .replace(/(?:[:：] ?)?<\0>|[:：] ?\0/g, ":；")
+    .replace(BRACKETED, "；$1；")
     .replace(AFTER_LINK, "；")
     .replaceAll("\0", "")
-    .replace(/<>/g, "")
     .replace(/\s+/gu, " ")
     .split(PHRASE_END)
     .map((phrase) => phrase.trim().replace(/^[•·*-] ?/u, ""))
@@ -76,10 +82,15 @@ function withoutOwnPhones(codes: readonly Code[]): Code[] {
 export function findCodes(lines: readonly string[], link: string): Code[] {
   const codes: Code[] = []
   let previous: Kind | undefined
+  /** Digits without a known label are the meeting number if a passcode follows them. */
+  let digits: Code | undefined
   for (const [line, text] of lines.entries())
     for (const phrase of splitPhrases(text)) {
       const code = classify(phrase, link, previous)
+      if (digits && code?.kind === "passcode" && codes.every(({ kind }) => kind !== "number")) codes.push(digits)
       if (code) codes.push({ ...code, phrase, line })
+      const [, value] = (!code && SERVICE_NUMBER.exec(phrase)) || []
+      digits = value ? { kind: "number", value, phrase, line } : undefined
       previous = code?.kind
     }
   return withoutOwnPhones(codes)

@@ -28,6 +28,10 @@ export function filledJoinDetails(source: SomeJoinDetails): Partial<JoinDetails>
 
 export const hasJoinDetails = (source: SomeJoinDetails): boolean => JOIN_FIELDS.some((field) => source[field])
 
+/** A meeting number is enough to join by, as with 腾讯会议. */
+export const canJoinOnline = (source: SomeJoinDetails | null | undefined): boolean =>
+  Boolean(source?.joinUrl || source?.joinNumber)
+
 export const hasSameJoinDetails = (a: SomeJoinDetails | undefined, b: SomeJoinDetails | undefined): boolean =>
   JOIN_FIELDS.every((field) => (a?.[field] ?? "") === (b?.[field] ?? ""))
 

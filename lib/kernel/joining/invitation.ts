@@ -42,6 +42,12 @@ const givesDetailsAlone = (text: string, codes: readonly Code[]): boolean =>
   ["number", "passcode"].every((wanted) => codes.some(({ kind }) => kind === wanted)) &&
   findLinks(text).every((link) => classifyLink(link) !== "join")
 
+/** "Join the meeting now:" says nothing without its link. The sentences before it stay. */
+const withoutLinkLabel = (phrase: string): string =>
+  phrase.endsWith(":")
+    ? phrase.slice(0, Math.max(...[". ", "! ", "！"].map((end) => phrase.lastIndexOf(end))) + 1)
+    : phrase
+
 type Extracted = { details: JoinDetails; rest: string }
 
 /** As `extractJoinDetails`, but the text's own link counts before the `known` one. */
@@ -73,8 +79,7 @@ export function extractJoinDetails(text: string, joinUrl: string, country = ""):
       (phrase) => !taken.has(`${at} ${phrase}`) && !(number && phrase.includes("@") && phrase.includes(number)),
     )
     if (kept.length === all.length && !links.some(isServices)) return [line]
-    // "Join the meeting now" says nothing without its link.
-    const words = links.some(isServices) && kept.length < 2 && /[<:：] ?https?:/.test(line) ? [] : kept
+    const words = links.length > 0 && links.every(isServices) ? kept.map(withoutLinkLabel) : kept
     const left = [phrases(words, line.includes("，") ? "zh-CN" : "en"), ...links.filter((link) => !isServices(link))]
       .join(" ")
       .trim()

@@ -8,6 +8,7 @@ import { CheckField, SelectField, TextAreaField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
 import { SourceText } from "@/components/workflows/unit-table/source-text"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { MeetingPreview } from "@/lib/workflows/small-meetings/queries/preview"
 import { chairAmong } from "@/lib/workflows/small-meetings/rules/chair"
@@ -65,7 +66,7 @@ function Invitees({ form, preview: { people: all, busy, calls }, change }: Liste
                   ) : null}
                   {busy[key] ? <span className="text-amber"> ▲ {t("busy", { titles: list(busy[key]) })}</span> : null}
                 </span>
-                {form.joinUrl && form.roomId !== "" ? (
+                {canJoinOnline(form) && form.roomId !== "" ? (
                   <CheckField
                     className="shrink-0"
                     label={t("online")}

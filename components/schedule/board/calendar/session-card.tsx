@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import type { CSSProperties, ReactNode } from "react"
 import { classNames } from "@/components/ui/class-names"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import type { ScheduledMeeting } from "../board-geometry"
 import type { Scene } from "../scene"
@@ -58,7 +59,7 @@ export function SessionCard({ scene, meeting, isBand, marks, words, place }: Pro
         time={scene.spanAt(from, to)}
         details={[
           isBand ? (scene.words.prepared.rooms.get(meeting.roomId ?? "")?.name ?? "") : "",
-          meeting.joinUrl ? t("online") : "",
+          canJoinOnline(meeting) ? t("online") : "",
           words.billing(meeting),
         ]}
         places={audience}

@@ -11,6 +11,7 @@ import { DayField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { impliedEndDay, resolveLocalSpan } from "@/lib/kernel/clock-change"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { RoomChoice } from "../room-choice"
 import type { Scene } from "../scene"
 import type { MeetingDraft } from "./use-meeting-form"
@@ -68,7 +69,7 @@ export function PlaceFields({
         scene={scene}
         held={spot && { meeting: meeting ?? NEW_MEETING, grip: "move", by: "keys", spot }}
         value={fields.roomId}
-        hasLink={fields.joinUrl.trim() !== ""}
+        hasLink={canJoinOnline(fields)}
         onChange={(roomId) => form.set({ roomId })}
       />
 

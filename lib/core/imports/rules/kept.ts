@@ -12,16 +12,22 @@ export function joinKept(first: KeptColumns, second: KeptColumns): KeptColumns {
   return [...texts].map(([heading, lines]) => ({ heading, text: lines.join("\n") }))
 }
 
-/** What a record keeps after a newer file. A blank cell or a missing column clears nothing. */
-export function updateKept(stored: KeptColumns, newer: KeptColumns): { kept: KeptColumns; changes: Change[] } {
-  if (newer.length === 0) return { kept: stored, changes: [] }
+/**
+ * What a record keeps after a newer file. A blank cell or a missing column clears nothing. `unkept`: the headings of the file's columns
+ * that now fill a field or are left out. Their former copies go.
+ */
+export function updateKept(
+  stored: KeptColumns,
+  newer: KeptColumns,
+  unkept: readonly string[] = [],
+): { kept: KeptColumns; changes: Change[] } {
   const before = new Map(stored.map(({ heading, text }) => [heading, text]))
-  const changed = newer.filter(({ heading, text }) => before.get(heading) !== text)
-  const after = new Map([...before, ...changed.map(({ heading, text }) => [heading, text] as const)])
-  return {
-    kept: [...after].map(([heading, text]) => ({ heading, text })),
-    changes: changed.map(({ heading, text }) => ({ label: heading, from: before.get(heading) ?? "", to: text })),
-  }
+  const after = new Map([...before].filter(([heading]) => !unkept.includes(heading)))
+  for (const { heading, text } of newer) after.set(heading, text)
+  const changes = [...new Set([...after.keys(), ...before.keys()])]
+    .map((label) => ({ label, from: before.get(label) ?? "", to: after.get(label) ?? "" }))
+    .filter(({ from, to }) => from !== to)
+  return { kept: changes.length === 0 ? stored : [...after].map(([heading, text]) => ({ heading, text })), changes }
 }
 
 /** The further columns of an export of these records, in the order in which they first appear. */

@@ -2,6 +2,7 @@ import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lin
 import { mayEditArea } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { classifyLink } from "@/lib/kernel/joining/links"
 import { itemsOf, listed } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
@@ -44,7 +45,7 @@ export function meetingLines(
       area: "venue",
       label: t("room"),
       text:
-        [room && roomTitle(room), meeting.joinUrl && t(isWrongLink ? "wrongLink" : "online")]
+        [room && roomTitle(room), canJoinOnline(meeting) && t(isWrongLink ? "wrongLink" : "online")]
           .filter(Boolean)
           .join(" · ") || t("noRoom"),
       state: isWrongLink ? "attention" : hasPlace(meeting) ? "done" : "open",

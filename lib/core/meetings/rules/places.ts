@@ -1,4 +1,5 @@
 import { singleGaps } from "@/lib/kernel/gaps"
+import { VIDEO_SERVICES } from "@/lib/kernel/joining/words"
 
 const NUMBER = "第?[一二三四五六七八九十百]{1,4}号?|第?\\d{1,4}号?|[A-Za-z]-?\\d{0,4}"
 const KIND = "会议室|会议厅|接待室|活动室|报告厅|多功能厅|会客厅|贵宾厅|宴会厅|展厅|会场|礼堂|教室|室|厅"
@@ -16,10 +17,8 @@ const ELSEWHERE = /(?:[楼层村镇乡]|大厅|会堂|剧院|中心|宾馆|酒�
 export const isPlace = (text: string): boolean =>
   text.length < 24 && (ROOM.test(text) || ELSEWHERE.test(text) || /^[A-Za-z]?-?\d{3,4}$/.test(text))
 
-const PROGRAMS =
-  "microsoft teams|teams|zoom|webex|google meet|skype|jitsi|腾讯会议|钉钉|飞书|企业微信|企微|welink|华为云会议|小鱼易连|好视通"
 const ONLINE = new RegExp(
-  `^(?:https?://.*|(?:${PROGRAMS})(?![a-z]).*|(?:线上|网上|网络|在线|远程|云端)(?:视频)?(?:会议|参会|召开|举行)?|(?:视频|电话)会议|(?:online|virtual|remote)(?: meeting)?|会议(?:号|id).*)$`,
+  `^(?:https?://.*|(?:${VIDEO_SERVICES})(?![a-z]).*|(?:线上|网上|网络|在线|远程|云端)(?:视频)?(?:会议|参会|召开|举行)?|(?:视频|电话)会议|(?:online|virtual|remote)(?: meeting)?|会议(?:号|id).*)$`,
   "iu",
 )
 

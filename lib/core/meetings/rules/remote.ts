@@ -1,11 +1,11 @@
-import { pickJoinDetails, type SomeJoinDetails } from "@/lib/kernel/joining/details"
+import { canJoinOnline, pickJoinDetails, type SomeJoinDetails } from "@/lib/kernel/joining/details"
 import { isPause, kindRules } from "../schema/kinds"
 
-type Held = { readonly roomId: string | null; readonly joinUrl?: string }
+type Held = SomeJoinDetails & { readonly roomId: string | null }
 type Attendee = { readonly attendsOnline?: boolean } | undefined
 
-/** True for a meeting with a link and no room. */
-export const isOnlineOnly = ({ roomId, joinUrl }: Held): boolean => Boolean(joinUrl) && roomId === null
+/** True for a meeting that is joined online and has no room. */
+export const isOnlineOnly = (meeting: Held): boolean => canJoinOnline(meeting) && meeting.roomId === null
 
 /** True for a meeting with a room, a link or both. */
 export const hasPlace = (meeting: Held): boolean => meeting.roomId !== null || isOnlineOnly(meeting)
@@ -14,9 +14,9 @@ export const hasPlace = (meeting: Held): boolean => meeting.roomId !== null || i
 export const areRoomlessOnline = (meetings: readonly (Held & { readonly kind: string })[]): boolean =>
   meetings.some(isOnlineOnly) && meetings.every((meeting) => hasPlace(meeting) || isPause(meeting))
 
-/** True if this person joins the meeting by its link. They need no seat or travel time for it. */
+/** True if this person joins the meeting online. They need no seat or travel time for it. */
 export const isRemote = (meeting: Held, person: Attendee): boolean =>
-  isOnlineOnly(meeting) || Boolean(meeting.joinUrl && person?.attendsOnline)
+  isOnlineOnly(meeting) || (canJoinOnline(meeting) && Boolean(person?.attendsOnline))
 
 /** Meals have no link, and somebody who attends online is at none of them. */
 export const takesMeals = (person: Attendee): boolean => !person?.attendsOnline
@@ -40,5 +40,5 @@ export const HIDDEN_LINK = "…"
 
 export const hideJoinDetails = <T extends SomeJoinDetails>(meeting: T): T => ({
   ...meeting,
-  ...pickJoinDetails({ joinUrl: meeting.joinUrl && HIDDEN_LINK }),
+  ...pickJoinDetails({ joinUrl: canJoinOnline(meeting) ? HIDDEN_LINK : "" }),
 })

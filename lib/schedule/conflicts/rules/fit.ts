@@ -6,6 +6,7 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPause, kindRules } from "@/lib/core/meetings/schema/kinds"
 import { isAssumedLayout } from "@/lib/core/venues/rules/assumed-layout"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { pickJoinDetails } from "@/lib/kernel/joining/details"
 import type { Confirmation, Finding } from "../schema"
 import { dayOff } from "./day-off"
 import { missingEquipment } from "./equipment"
@@ -16,7 +17,7 @@ import { idsOf, type Prepared } from "./prepare"
 
 /** Those who need a seat if the meeting is in a room. */
 export function expectedPeople(meeting: MeetingPlan, { roster }: Prepared): Int32Array {
-  const inRoom = { kind: meeting.kind, joinUrl: meeting.joinUrl, roomId: "any" }
+  const inRoom = { ...pickJoinDetails(meeting), kind: meeting.kind, roomId: "any" }
   const all = resolveNumbers(meeting.scopes, roster, SEATED_ROLES)
   return isOnSite(inRoom, { attendsOnline: true })
     ? all

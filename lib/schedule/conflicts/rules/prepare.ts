@@ -11,6 +11,7 @@ import { comingNumbers } from "@/lib/core/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import type { ConflictPlan } from "../schema"
 import { type Timelines, timelines } from "./timelines"
 
@@ -125,7 +126,7 @@ export function slotOfMeeting(
   const to = meeting.to as number
   const who = peopleAt(meeting, roster, presence, all)
   const people = addUnlisted(who.people, meeting.scopes, roster)
-  const remote = meeting.joinUrl
+  const remote = canJoinOnline(meeting)
     ? new Set(people.filter((number) => isRemote(meeting, roster.people[number])))
     : undefined
   return { id: meeting.id, outsideTitle: null, meeting, from, to, venueId, ...who, people, remote, tentative: false }

@@ -1,7 +1,7 @@
 import type { Translator } from "next-intl"
 import { isRemote } from "@/lib/core/meetings/rules/remote"
 import { roomInVenue } from "@/lib/core/venues/rules/room-title"
-import { JOIN_FIELDS, type SomeJoinDetails } from "@/lib/kernel/joining/details"
+import { canJoinOnline, JOIN_FIELDS, type SomeJoinDetails } from "@/lib/kernel/joining/details"
 import { oncePer } from "@/lib/kernel/recent"
 import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "../schema"
 
@@ -13,7 +13,7 @@ export const onlinePeople = oncePer(
 
 /** `isRemote` for somebody of a published plan. */
 export const isRemoteIn = ({ people }: PlanSnapshot, meeting: SnapshotMeeting | undefined, id: string): boolean =>
-  meeting?.joinUrl !== undefined && isRemote(meeting, onlinePeople(people).get(id))
+  meeting !== undefined && canJoinOnline(meeting) && isRemote(meeting, onlinePeople(people).get(id))
 
 /** Where the reader attends: the venue and room, or "Online". */
 export const placeWords = (

@@ -2,6 +2,7 @@ import { isOnlineOnly, isRemote } from "@/lib/core/meetings/rules/remote"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindOfWord } from "@/lib/core/people/rules/import/words"
 import type { Participant } from "@/lib/core/people/schema"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { enumerated, phrases } from "@/lib/kernel/listed"
 import { withoutNumber } from "@/lib/kernel/official/typed-list"
 
@@ -31,7 +32,7 @@ const LONGEST_LIST = 500
 
 /** Who attends online, or "" for a meeting without a link. A letter never has the link, which is for invitees only. */
 export function onlineLine(meeting: MeetingPlan, participants: readonly Participant[]): string {
-  if (!meeting.joinUrl) return ""
+  if (!canJoinOnline(meeting)) return ""
   const names = enumerated(participants.filter((person) => isRemote(meeting, person)).map(({ name }) => name))
   const who = names === "" || names.length > LONGEST_LIST ? "可线上参会" : `${names}线上参会`
   return phrases([isOnlineOnly(meeting) ? "" : who, "参会链接另行发送"], "zh-CN")

@@ -19,7 +19,10 @@ export async function loadOwnDates(tx: Tx, dates: readonly HeldDate[]): Promise<
       hours.set(eventId + personId, windows.get(id))
   }
   const online = await tx.participation.findMany({
-    where: { attendsOnline: true, event: { meetings: { some: { id: { in: meetingIds }, joinUrl: { not: "" } } } } },
+    where: {
+      attendsOnline: true,
+      event: { meetings: { some: { id: { in: meetingIds }, NOT: { joinUrl: "", joinNumber: "" } } } },
+    },
     select: { eventId: true, personId: true },
   })
   const remote = new Set(online.map(({ eventId, personId }) => eventId + personId))

@@ -119,7 +119,8 @@ export function changeSentences(fact: FactChange, wording: Wording, choosesAgain
     elsewhere: String(has("room_changed")),
   }
   const move = (): string => {
-    if (!isMoved) return t("changes.elsewhere", values)
+    const hasSwitched = roomsKey(was) === roomsKey(is) && isRemoteIn(before, was, id) !== isRemoteIn(after, is, id)
+    if (!isMoved) return t(hasSwitched ? "changes.switched" : "changes.elsewhere", values)
     if (dayOf(start, zone) !== dayOf(oldStart, zone)) return t("changes.otherDay", values)
     return t("changes.sameDay", { ...values, from: clock(oldStart), to: clock(start), later: String(start > oldStart) })
   }

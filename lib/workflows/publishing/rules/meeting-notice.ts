@@ -1,6 +1,6 @@
 import type { Translator } from "next-intl"
 import { joinedRoom, roomsKey } from "@/lib/core/meetings/rules/rooms"
-import { hasJoinDetails, hasSameJoinDetails, JOIN_FIELDS } from "@/lib/kernel/joining/details"
+import { canJoinOnline, hasJoinDetails, hasSameJoinDetails, JOIN_FIELDS } from "@/lib/kernel/joining/details"
 import { listed, numbered, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { isInChina } from "@/lib/kernel/office-profile"
@@ -146,7 +146,8 @@ function changedOpening(
   const isElsewhere = placeKey(before, readerId) !== placeKey(after, readerId)
   const [meeting] = after.meetings
   const inPlace = meeting && hasJoinDetails(meeting) && !hasSameJoinDetails(old, meeting) ? "link" : "other"
-  const what = isMoved ? (isElsewhere ? "both" : "time") : isElsewhere ? "place" : inPlace
+  const elsewhere = old && meeting && roomsKey(old) === roomsKey(meeting) ? "reader" : "place"
+  const what = isMoved ? (isElsewhere ? "both" : "time") : isElsewhere ? elsewhere : inPlace
   const times = { was: whenWords(was, zone, wording), time: whenWords(from, zone, wording, was) }
   return wording.t("meeting.opening.changed", { what, title, place, ...times })
 }
@@ -201,7 +202,7 @@ export function meetingNoticeWords(
   const details = [
     // Whoever joins online may be in another zone. China has one.
     t("meeting.hours", {
-      time: meeting.joinUrl && !isInChina() ? withRemark(hours, zoneLabel(from, zone, locale), locale) : hours,
+      time: canJoinOnline(meeting) && !isInChina() ? withRemark(hours, zoneLabel(from, zone, locale), locale) : hours,
     }),
     wordedAs === "changed" ? t("published.place", { place }) : "",
     address && !isRemote ? t("meeting.address", { address }) : "",

@@ -1,6 +1,7 @@
 import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { keyOf, PART_KINDS, type Part, type PendingChange } from "../schema"
@@ -121,7 +122,7 @@ function tiesOfSeats(pair: PlanPair, meetingIds: readonly string[], { personIds 
       .filter((id) => !personIds.has(id))
       .filter((id) => pair.changesScope(id) || pair.people.was.get(id)?.rank !== pair.people.is.get(id)?.rank)
     const switched = pair.reseatedAt(meetingId).filter((id) => pair.changesAttendance(meetingId, id))
-    const isRelinked = switched.length > 0 && (was?.joinUrl !== is?.joinUrl || was?.roomId !== is?.roomId)
+    const isRelinked = switched.length > 0 && (canJoinOnline(was) !== canJoinOnline(is) || was?.roomId !== is?.roomId)
     return [
       keyOf("seats", meetingId),
       ...(isRelinked ? [keyOf("place", meetingId)] : []),

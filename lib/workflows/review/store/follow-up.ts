@@ -1,4 +1,5 @@
 import type { EventState, Writing } from "@/lib/core/contracts/change"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
@@ -104,7 +105,7 @@ async function followRemote(
     idsOf("person").filter((id) => people.was.get(id)?.attendsOnline !== people.is.get(id)?.attendsOnline),
   )
   const meetingIds = new Set(
-    idsOf("place").filter((id) => meetings.was.get(id)?.joinUrl !== meetings.is.get(id)?.joinUrl),
+    idsOf("place").filter((id) => canJoinOnline(meetings.was.get(id)) !== canJoinOnline(meetings.is.get(id))),
   )
   if (personIds.size + meetingIds.size === 0) return []
   return reseatForRemote(

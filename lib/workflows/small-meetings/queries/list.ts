@@ -11,6 +11,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { escapeLike } from "@/lib/platform/like"
@@ -98,7 +99,7 @@ export async function meetingListPage(
   const changed = new Set<string>()
   for (const own of new Set(versions.map((version) => version.eventId)))
     if (when === "upcoming" && (await hasUnsentChange(own))) changed.add(own)
-  const lines = rows.map(({ id, eventId: own, title, startsAt, endsAt, room, joinUrl, cancelledAt }): MeetingLine => {
+  const lines = rows.map(({ id, eventId: own, title, startsAt, endsAt, room, cancelledAt, ...row }): MeetingLine => {
     const has = (status: string): boolean =>
       versions.some((version) => version.eventId === own && version.status === status)
     const sent = changed.has(own) ? "changed" : unreached.has(own) ? "unreached" : "sent"
@@ -109,8 +110,8 @@ export async function meetingListPage(
       startsAt,
       endsAt,
       place: placeOf(room),
-      hasLink: Boolean(joinUrl),
-      people: people.find((row) => row.eventId === own)?._count ?? 0,
+      hasLink: canJoinOnline(row),
+      people: people.find((count) => count.eventId === own)?._count ?? 0,
       state,
       runBy: running.get(own),
       dates: series.get(id)?.length,
@@ -160,7 +161,7 @@ export async function meetingHead(actor: UserActor, meetingId: string) {
     chairText,
     cancelled: cancelledAt !== null,
     place: placeOf(room),
-    hasLink: Boolean(row.joinUrl),
+    hasLink: canJoinOnline(row),
     zone: access.event.zone,
   }
 }

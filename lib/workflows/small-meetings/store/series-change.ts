@@ -5,7 +5,7 @@ import { cacheSettings } from "@/lib/core/office/queries/settings"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
-import { editJoinDetails } from "@/lib/kernel/joining/details"
+import { canJoinOnline, editJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
@@ -111,8 +111,8 @@ async function writeEdited(
   const places = await loadPlaces()
   const { day, from, to, endDay, roomId } = before
   // The time and room follow with those of the other dates, when the dropped ones have made way.
-  const joinUrl = roomId ? input.joinUrl : input.joinUrl || before.joinUrl
-  const written = await writeCorrection(tx, actor, small, { ...input, day, from, to, endDay, roomId, joinUrl }, now)
+  const joining = roomId || canJoinOnline(input) ? {} : pickJoinDetails(before)
+  const written = await writeCorrection(tx, actor, small, { ...input, day, from, to, endDay, roomId, ...joining }, now)
   const changed = written.ok ? await openMeeting(tx, actor, small.meeting.id) : written
   if (!changed.ok) return changed
   const stored = await formOfMeeting(actor, changed.value, tx)

@@ -13,7 +13,7 @@ import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
 import type { Booking, Meeting } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
-import { editJoinDetails } from "@/lib/kernel/joining/details"
+import { canJoinOnline, editJoinDetails } from "@/lib/kernel/joining/details"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -68,7 +68,7 @@ async function checkedSlot(
   if (!typed.ok) return typed
   if (typed.value.from === null || typed.value.to === null) return refuse({ code: "bad_time" })
   const slot = { from: typed.value.from, to: typed.value.to }
-  if (form.roomId === "" && !before?.cancelledAt && !(form.joinUrl ?? before?.joinUrl))
+  if (form.roomId === "" && !before?.cancelledAt && !canJoinOnline(editJoinDetails(before, form)))
     return refuse({ code: "no_room_or_link" })
   const room = form.roomId === "" ? ONLINE : (await roomFacts([form.roomId], tx)).get(form.roomId)
   if (!room) return refuse({ code: "no_such_room" })

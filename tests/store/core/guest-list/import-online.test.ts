@@ -25,3 +25,20 @@ test("a reply of Online is a yes of somebody who attends online, also in a secon
   accepted(await addPeople(fileOf("Yes", "Online")))
   expect(await online()).toEqual(["Tom Reed"])
 })
+
+test.each([
+  ["参会方式", "线上", "现场", []],
+  ["In person / online", "Zoom", "In person", ["betrayed"]],
+])("the column %s says who attends online", async (heading, ann, tom, asked) => {
+  const { eventId, addPeople, preview } = await conference()
+  const file = `Name,${heading}\nAnn Young,${ann}\nTom Reed,${tom}`
+  const { questions } = await preview(file)
+  expect(questions.map(({ code }) => code)).toEqual(asked)
+  const answers = Object.fromEntries(questions.map(({ key }) => [key, "attendsOnline"]))
+  accepted(await addPeople(file, answers))
+  const online = await db().participation.findMany({
+    where: { eventId, attendsOnline: true },
+    include: { person: true },
+  })
+  expect(online.map(({ person }) => person.name)).toEqual(["Ann Young"])
+})

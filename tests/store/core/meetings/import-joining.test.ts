@@ -85,3 +85,31 @@ test.each([
     })
   },
 )
+
+const TENCENT = { joinNumber: "523-881-406", joinPasscode: "741852" }
+
+test.each([
+  ["腾讯会议", "https://meeting.tencent.com/dm/Ab3kXy9QwE1r\n会议号：523-881-406\n密码：741852", TENCENT],
+  ["腾讯会议", "523-881-406 密码：741852", TENCENT],
+  ["腾讯会议", "523-881-406", { joinNumber: TENCENT.joinNumber }],
+  ["其他说明", "腾讯会议 523-881-406，密码 741852", TENCENT],
+  ["Zoom details", `${LINK} passcode 741852`, { joinUrl: LINK, joinPasscode: "741852" }],
+  ["Zoom PW", "741852", { joinPasscode: "741852" }],
+  ["Room", "线上（腾讯会议 523-881-406，密码 741852）", TENCENT],
+])("joining details are read under the heading %s: %j", async (heading, cell, expected) => {
+  const { eventId, actor } = await event()
+  accepted(await takeSchedule(actor, eventId, fileOf(heading, cell)))
+  expect(await db().meeting.findFirstOrThrow({ where: { eventId } })).toMatchObject({ ...expected, keptColumns: [] })
+})
+
+test("a cell by which nobody can join is reported and kept, until a file has details in its place", async () => {
+  const { eventId, actor } = await event()
+  const stored = () => db().meeting.findFirstOrThrow({ where: { eventId } })
+  const unread = fileOf("Joining details", "ask Wren for 741852")
+  expect((await seenSchedule(actor, eventId, unread)).rows).toMatchObject([{ problems: [{ code: "joining_unread" }] }])
+  accepted(await takeSchedule(actor, eventId, unread))
+  expect((await stored()).keptColumns).toEqual([{ heading: "Joining details", text: "ask Wren for 741852" }])
+  expect((await seenSchedule(actor, eventId, unread)).counts).toMatchObject({ unchanged: 1 })
+  accepted(await takeSchedule(actor, eventId, fileOf("Joining details", LINK)))
+  expect(await stored()).toMatchObject({ joinUrl: LINK, keptColumns: [] })
+})

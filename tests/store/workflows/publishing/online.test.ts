@@ -114,7 +114,7 @@ test("somebody who goes online loses their seat and the room, and gets both back
   await setOnline("张三", true)
   expect(await reviewed()).toContain("张三 now attends online")
   const gone = await publish()
-  expect(gone.zhangsan).toContain(`第一次全体会议改在线上举行，时间不变。参会链接：${LINK}`)
+  expect(gone.zhangsan).toContain(`举行，您改为线上参加。参会链接：${LINK}`)
   expect(gone.zhangsan).not.toMatch(/原定座位|中山路/)
   expect(await seatedNames()).not.toContain("张三")
   expect(await db().seatAssignment.count({ where: { participationId: session.people.张三 } })).toBe(0)
@@ -126,8 +126,19 @@ test("somebody who goes online loses their seat and the room, and gets both back
 
   await setOnline("张三", false)
   const back = await publish()
-  expect(back.zhangsan).toContain("改在人民会堂大礼堂举行")
+  expect(back.zhangsan).toContain("您改为到人民会堂大礼堂参加")
   expect(await seatedNames()).toContain("张三")
+})
+
+test("a meeting number without a link makes a session online too", async () => {
+  await change(session.opening, { joinNumber: "612 334 908", joinPasscode: "369147" })
+  await publish()
+  await setOnline("张三", true)
+  expect((await publish()).zhangsan).toMatch(/您改为线上参加。.*612 334 908/s)
+  expect(await seatedNames()).not.toContain("张三")
+  const page = await pageOf("张三")
+  expect(page).toContain("612 334 908")
+  expect(page).not.toContain("/seat/")
 })
 
 test("a seated session that gives up its room is published without a chart", async () => {

@@ -38,7 +38,7 @@ test("a hybrid meeting sends its remote member to the link, and the others to th
   const { name: room } = await db().room.findFirstOrThrow({ where: { meetings: { some: { id: sent.meetingId } } } })
   await sent.edit({ joinUrl: LINK, onlineIds: [sent.personIds[1]] })
   const remote = await waitingFor("丁一")
-  expect(remote).toContain("改在线上召开")
+  expect(remote).toContain("召开，您改为线上参加")
   expect(remote).toContain(`参会链接：${LINK}`)
   expect(remote).toContain(`线上 ${LINK}`)
   expect(remote).not.toMatch(new RegExp(`${room}|您的座位|提前`))

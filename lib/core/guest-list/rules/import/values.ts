@@ -5,6 +5,7 @@ import type { Entry } from "@/lib/core/people/rules/import/entry"
 import { readGuests } from "@/lib/core/people/rules/import/party"
 import { readRegistrationStates } from "@/lib/core/people/rules/import/registration-states"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { readsAsOnline } from "@/lib/kernel/joining/words"
 import { oncePer } from "@/lib/kernel/recent"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
@@ -41,17 +42,17 @@ const UNDECIDED =
   /^(?:no reply|pending|maybe|tb[acd]|not (?:sure|yet)|invited|(?:un|not )paid|awaiting.*|wait.*|未回复|待.*|未(?:支付|付款|缴费))$/i
 
 const ONLINE = "online"
-const IN_PERSON = /^(?:in.person|on.?site|现场|线下)(?:参[会加])?$/i
+const isInPerson = (text: string): boolean => readsAsOnline(text) === false
 
 /** Whether a yes is for online. Undefined if its column does not tell: beside those who come online, any other yes is for the room. */
 function isOnlineReply(meant: string | undefined, text: string, column: AnswerColumn): boolean | undefined {
-  return meant === ONLINE || (IN_PERSON.test(text) || namesOnline(column) ? false : undefined)
+  return meant === ONLINE || (isInPerson(text) || namesOnline(column) ? false : undefined)
 }
 const namesOnline = oncePer(({ texts }: AnswerColumn) => texts.some(isOnline))
 
 function replyMeaning(text: string): Meaning {
   const options = [...REPLIES.map(word("reply")), word("meanings")(ONLINE)]
-  if (isOnline(text) || IN_PERSON.test(text)) return { options, assumed: isOnline(text) ? ONLINE : "COMING" }
+  if (isOnline(text) || isInPerson(text)) return { options, assumed: isOnline(text) ? ONLINE : "COMING" }
   const { gone = [], unknown = [] } = readRegistrationStates("RSVP", [text, "yes"], []) ?? {}
   const isAway = gone.includes(text) || /[请病事公]假/u.test(text)
   const assumed = UNDECIDED.test(text) ? "NONE" : isAway ? "DECLINED" : unknown.includes(text) ? undefined : "COMING"

@@ -1,6 +1,7 @@
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind } from "@/lib/core/imports/schema/list"
 import { digitsOf } from "@/lib/kernel/joining/codes"
+import { VIDEO_SERVICES } from "@/lib/kernel/joining/words"
 import { listed } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { type Cell, textOf } from "@/lib/kernel/sheets/sheet"
@@ -157,7 +158,11 @@ export const SCHEDULE_COLUMNS = {
     headings: "会议号|入会号|Meeting ID|Zoom ID",
     kind: written("six or more digits", { fits: (cell) => digitsOf(cell).length >= 6 }),
   },
-  joinPasscode: { headings: "会议密码|入会密码|密码|Passcode|Password|Meeting password", kind: text },
+  joinPasscode: {
+    headings: "会议密码|入会密码|密码|Passcode|Password|Meeting password",
+    claims: new RegExp(`^(?:${VIDEO_SERVICES}) ?(?:pass(?:code|word)|pwd?|密码)$`, "iu"),
+    kind: text,
+  },
   dress: { headings: "着装|着装要求|Dress|Dress code", kind: text },
   state: { headings: "状态|会议状态|预定状态|日程状态|State|Status", kind: written("已取消 leaves the row out") },
 } as const satisfies Columns<SheetContext>

@@ -1,7 +1,7 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Ask, Judged } from "@/lib/core/imports/rules/judge"
 import { DATE_ORDER, withLostZero } from "@/lib/core/imports/rules/kinds/day"
-import type { Doubt } from "@/lib/core/imports/schema/preview"
+import { type Doubt, KEEP } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { textOf } from "@/lib/kernel/sheets/sheet"
@@ -24,6 +24,7 @@ import { planImport, type ScheduleImport } from "./plan-import"
 import type { Asks, ScheduleContext } from "./read-row"
 import { readSchedule } from "./read-schedule"
 import { askRepeatedTime } from "./repeated-time"
+import { keepUnreadJoining } from "./row-joining"
 import type { ScheduleProblem } from "./schema"
 import { roomNames, type ScheduleSheets, scheduleSheets } from "./sheets"
 import { timetableOf } from "./timetable"
@@ -155,6 +156,7 @@ export function judgeSchedule(
 ): Judged<ScheduleWrites> {
   const found = sheetsOfRows(rows, context.when, context)
   const { rowAt } = found
+  for (const row of rows) if (row.status === undefined) keepUnreadJoining(row)
   const newRooms = new Map<string, UnknownRoom>()
   const asked = withRoomsTogether(house, roomNames(found.sheets, context.isRoom), rows[0]?.source.doubts)
   const read = readSchedule(found.sheets, {
@@ -182,6 +184,8 @@ export function judgeSchedule(
     nameOf,
     takes: (entry, change) => [rowAt(entry) ?? []].flat().some((row) => takesChange(row, entry.title, change)),
     keptAt: (place) => rowAt(place)?.kept ?? [],
+    readAt: (place) =>
+      (rowAt(place)?.source.columns ?? []).flatMap(({ use, heading }) => (use === KEEP ? [] : heading)),
     isMoved: (entry) => rowAt(entry)?.ask("title", MOVED, entry.title) === "sameRecord",
   })
   const itemsOf = groupedBy(plan.items, ({ entry }) => rowAt(entry))

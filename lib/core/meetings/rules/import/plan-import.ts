@@ -56,6 +56,8 @@ type Before = {
   readonly imported: ReadonlyMap<string, ImportedMeeting>
   takes(entry: ScheduleEntry, change: FieldChange): boolean
   keptAt(place: Place): KeptColumns
+  /** The headings of a row's columns that are not kept. */
+  readAt?(place: Place): readonly string[]
   nameOf?: NameOf
   isMoved?(entry: ScheduleEntry): boolean
 }
@@ -155,7 +157,7 @@ export function planImport(
   existing: readonly MeetingPlan[],
   rooms: readonly Pick<RoomDto, "id" | "name" | "venueName">[],
   zone: Zone,
-  { imported, takes, keptAt, isMoved, nameOf = (id) => id }: Before = NOTHING,
+  { imported, takes, keptAt, readAt, isMoved, nameOf = (id) => id }: Before = NOTHING,
 ): ScheduleImport {
   const roomNames = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
   const byCode = new Map(existing.filter((meeting) => meeting.code !== "").map((meeting) => [meeting.code, meeting]))
@@ -195,7 +197,7 @@ export function planImport(
     const known = found && imported.get(found.id)
     const columns = read.columns.get(incoming.sheet)
     const stored = (found && !used.has(found.id) && found.keptColumns) || []
-    const keeps = updateKept(stored, keptAt(incoming))
+    const keeps = updateKept(stored, keptAt(incoming), readAt?.(incoming))
     const { joining, mark } = takeInvitation(incoming.joining, found, known, (change) => takes(incoming, change))
     const provenance = { keeps, said: { ...saidOf(incoming, columns, known ?? {}, nameOf), ...mark } }
     if (!found || used.has(found.id))

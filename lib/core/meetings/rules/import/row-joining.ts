@@ -1,4 +1,8 @@
+import { joinKept } from "@/lib/core/imports/rules/kept"
+import { KEPT_LIMITS } from "@/lib/core/imports/schema/kept"
+import type { ToldColumn } from "@/lib/core/imports/schema/list"
 import {
+  canJoinOnline,
   filledJoinDetails,
   hasJoinDetails,
   JOIN_LIMITS,
@@ -6,10 +10,13 @@ import {
   pickJoinDetails,
 } from "@/lib/kernel/joining/details"
 import { extractJoinDetails, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
+import { readsAsOnline } from "@/lib/kernel/joining/words"
 import { officeProfile } from "@/lib/kernel/office-profile"
 import { type Cell, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { joinUrlInput } from "../../schema/joining"
 import { splitInvitation } from "../exchange/invitation"
+import { isOnline } from "../places"
+import type { ScheduleRow } from "./fields"
 import type { SheetRecord } from "./schema"
 
 type Cells = SheetRecord["cells"]
@@ -19,10 +26,31 @@ function plain(cell: Cell | undefined): string {
   return text.length > LONGEST_INVITATION || saysNone(text) ? "" : text
 }
 
+/** The details in a cell that is meant for them, where digits at the start are the meeting number. */
+function readJoiningCell(text: string): JoinDetails {
+  const { country } = officeProfile()
+  const labelled = text.replace(/^(?=\d[\d -]{7,18}\d)/, "ID ")
+  return (extractJoinDetails(labelled, "", country) ?? readInvitation(labelled, country)).details
+}
+
+/** True for a column that holds an invitation, or meeting numbers under the name of a service. */
+export const holdsJoinDetails = ({ heading, sample }: ToldColumn): boolean =>
+  sample
+    .map(plain)
+    .some((text) => extractJoinDetails(text, "") || (isOnline(heading) && readJoiningCell(text).joinNumber))
+
+/** Warns of a cell for joining details by which nobody can join, and keeps its text. */
+export function keepUnreadJoining(row: ScheduleRow): void {
+  const text = plain(row.values.joinUrl)
+  if (text === "" || readsAsOnline(text) === false || canJoinOnline(inOwnColumns(row.values))) return
+  const heading = row.source.columns.find(({ use }) => use === "joinUrl")?.heading ?? ""
+  row.note("joinUrl", "joining_unread", "warning")
+  row.kept = joinKept(row.kept, [{ heading, text: text.slice(0, KEPT_LIMITS.text) }])
+}
+
 function inOwnColumns(cells: Cells): Partial<JoinDetails> {
   const link = plain(cells.joinUrl)
-  const { country } = officeProfile()
-  const invited = link === "" ? {} : (extractJoinDetails(link, "", country) ?? readInvitation(link, country)).details
+  const invited = link === "" ? {} : readJoiningCell(link)
   const code = (field: "joinNumber" | "joinPasscode"): string =>
     plain(cells[field]).replace(/\s+/g, " ").slice(0, JOIN_LIMITS[field])
   return {

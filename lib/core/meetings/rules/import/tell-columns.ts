@@ -6,6 +6,7 @@ import { textOf } from "@/lib/kernel/sheets/sheet"
 import { isPlace } from "../places"
 import { isOtherMatter, mayBeRoom, namesPlace, type SheetContext, wordsOfHeading } from "./by-values"
 import { SCHEDULE_COLUMNS } from "./fields"
+import { holdsJoinDetails } from "./row-joining"
 import { timeColumns } from "./time-columns"
 
 const HEADINGS = new Vocabulary({ columns: SCHEDULE_COLUMNS, main: "title" })
@@ -48,7 +49,9 @@ export function tellColumns(
     return isSched || !others.some((other) => isMostly(other, isRival, 0.5))
   }
   const times = timeColumns(columns, when)
+  const joining = has("joinUrl") ? undefined : columns.filter(isUnknown).find(holdsJoinDetails)
   return columns.map((column, at) => {
+    if (column === joining) return "joinUrl"
     if (isOnlyPlace(column)) return "room"
     // Small conferences name their rooms as tracks.
     if (!hasRooms && !has("venue") && column.known.includes("track") && holdsPlaces(column)) return "room"

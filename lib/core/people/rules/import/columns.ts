@@ -5,6 +5,7 @@ import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
 import { isHonorific, isTitle } from "@/lib/core/names/rules/latin-names"
+import { readsAsOnline } from "@/lib/kernel/joining/words"
 import { clauses } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { FIELDS, type FieldName, GROUP_ROLES } from "../../schema/fields"
@@ -222,7 +223,10 @@ export const PEOPLE_COLUMNS = {
     kind: label(FIELDS.tableName.limit),
   },
   honorific: { headings: "尊称|Honorific|Courtesy title", kind: honorific },
-  attendsOnline: { headings: "线上参会|是否线上参会|Attends online|Attending online", kind: tick("needed") },
+  attendsOnline: {
+    headings: "线上参会|是否线上参会|参会方式|参加方式|参会形式|Attends online|Attending online",
+    kind: { ...tick("needed", readsAsOnline), betrays: (cell: string) => readsAsOnline(cell) !== undefined },
+  },
   diet: {
     headings:
       "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements|Dietary|Dietary requirement|Dietary needs|Dietary restrictions|Dietary preferences|Dietary notes|Special diet|Special dietary requirements|Meal preference|Food requirements|Food allergies|Allergies|Allergens",

@@ -1,8 +1,9 @@
 import type { List } from "@/lib/core/imports/schema/list"
+import { KEEP } from "@/lib/core/imports/schema/preview"
 import { OFFICE_PHONE_HEADINGS, PEOPLE_COLUMNS, type PeopleColumn, ROLE_HEADINGS } from "./columns"
 import type { PeopleContext } from "./kinds"
 import { findHonorifics, tellNameColumns } from "./name-columns"
-import { readRegistrationStates } from "./registration-states"
+import { readRegistrationStates, repliesWithPlace } from "./registration-states"
 import { reshapePeople } from "./reshape"
 import { ACCESS_HEADING, DIET_HEADING } from "./written-needs"
 
@@ -55,7 +56,10 @@ export function peopleList({ without, further = {}, ...declared }: Declaration):
     leaving: LEAVING,
     tell(seen) {
       const honorifics = fields.includes("honorific") ? findHonorifics(seen) : undefined
-      return tellNameColumns(seen).map((use, at) => (seen[at] === honorifics ? "honorific" : use))
+      const names = tellNameColumns(seen)
+      return seen.map((column, at) =>
+        column === honorifics ? "honorific" : repliesWithPlace(column) ? KEEP : names[at],
+      )
     },
     reshape: (table, headings, context) => reshapePeople(table, headings, context, fields),
   }

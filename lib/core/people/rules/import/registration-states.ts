@@ -1,4 +1,6 @@
-import type { States } from "@/lib/core/imports/schema/list"
+import type { States, ToldColumn } from "@/lib/core/imports/schema/list"
+import { readsAsOnline } from "@/lib/kernel/joining/words"
+import { textOf } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 
 const CANCELLED =
@@ -23,6 +25,12 @@ const plain = (text: string): string =>
     .normalize("NFKC")
     .toLowerCase()
     .replace(/[\s_]+/g, " ")
+
+/** True for a column such as RSVP whose yes is written as "Online" or "In person". It is a reply, and not only a way to attend. */
+export const repliesWithPlace = ({ heading, known, sample }: ToldColumn): boolean =>
+  known.length === 0 &&
+  OF_COMING.test(plain(heading)) &&
+  sample.some((cell) => readsAsOnline(textOf(cell).trim()) !== undefined)
 
 /** Whether a row that is left out was cancelled, and not just declined. */
 export const isCancellation = (heading: string, text: string): boolean =>
