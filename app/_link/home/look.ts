@@ -37,10 +37,6 @@ export async function chooseLook(address: string, request: Request): Promise<Res
     if (holder?.standing?.personId) await choosePersonLanguage(holder.standing.personId, language)
     else if (place) await chooseDelegateLanguage(place, language)
   }
-  if (isTextSize(size)) {
-    response.cookies.set(SIZE_COOKIE, size, keep)
-    // Earlier releases kept the size for personal links alone.
-    response.headers.append("Set-Cookie", `${SIZE_COOKIE}=; Path=/p; Max-Age=0`)
-  }
+  if (isTextSize(size)) response.cookies.set(SIZE_COOKIE, size, keep)
   return response
 }

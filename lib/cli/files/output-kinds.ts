@@ -1,4 +1,4 @@
-// How each command recognises its own earlier output, of any release.
+// How each command recognises its own output.
 
 import { gunzippedStart } from "@/lib/platform/file-head"
 import { openZip } from "@/lib/platform/xlsx/zip"
@@ -14,10 +14,10 @@ function readZipPart(content: Buffer, name: string): string {
   }
 }
 
-/** Attendee lists and schedules are workbooks too. A spreadsheet program notes who saved last; earlier releases wrote "Unknown". */
+/** Attendee lists and schedules are workbooks too. A spreadsheet program notes who saved last. */
 function isUneditedWorkbook(content: Buffer): boolean {
   const properties = readZipPart(content, "docProps/core.xml")
-  return properties.includes("<dc:creator>Huiwu") && !/<cp:lastModifiedBy(?!>Unknown<|>Huiwu)/.test(properties)
+  return properties.includes("<dc:creator>Huiwu") && !properties.includes("<cp:lastModifiedBy")
 }
 
 /** A script may have saved the plan again, with its keys in another order or with a byte order mark. */

@@ -50,8 +50,7 @@ export const VETERAN_STEPS: StepRules = {
   spared: {
     RoundStop: ["asked"],
     RoundTeam: ["printed"],
-    // Steps of releases up to 0.6 have `told`.
-    Task: [...ANNOUNCEMENT_COLUMNS, "told"],
+    Task: ANNOUNCEMENT_COLUMNS,
     TaskHelper: ["announcedAt"],
     Participation: ["category"],
   },

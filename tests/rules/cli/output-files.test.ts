@@ -88,15 +88,12 @@ test("a plan may be changed in place, but not be printed over, even through a li
   expect(JSON.parse(readFileSync(at("in-place.json"), "utf8")).assignments).toHaveLength(1)
 })
 
-test.each([
-  ["as earlier releases wrote it", undefined, 0],
-  ["that somebody has edited", "周海燕", 2],
-])("printing over a workbook %s", async (_, editor, code) => {
+test("a workbook that somebody has edited is not printed over", async () => {
   const book = new ExcelJS.Workbook()
   book.creator = "Huiwu 会务"
-  if (editor) book.lastModifiedBy = editor
+  book.lastModifiedBy = "周海燕"
   book.addWorksheet("座次图")
-  expect((await huiwu(...print, write("chart.xlsx", new Uint8Array(await book.xlsx.writeBuffer())))).code).toBe(code)
+  expect((await huiwu(...print, write("chart.xlsx", new Uint8Array(await book.xlsx.writeBuffer())))).code).toBe(2)
 })
 
 test("a bundle and a packed event are told from other archives", () => {

@@ -58,10 +58,8 @@ function openStops(trip: DriverTrip): DriverStop[] {
 }
 
 /** The first stop that is still to be made. A trip that was broken off has none. */
-export function nextDoor(trip: DriverTrip): DriverStop | undefined {
-  if (trip.brokenAt !== undefined) return undefined
-  return trip.stops.some(({ ride }) => ride) ? openStops(trip)[0] : trip.stops[0]
-}
+export const nextDoor = (trip: DriverTrip): DriverStop | undefined =>
+  trip.brokenAt === undefined ? openStops(trip)[0] : undefined
 
 /** The stops that one tap at a door ticks: all who get in, or all who get out, at that place and minute, or one after the other at one house. */
 export function tickedWith(trip: DriverTrip, door: DriverStop): DriverStop[] {
@@ -145,7 +143,7 @@ export function nextTrip(trips: readonly DriverTrip[], startOfToday: number): Dr
 }
 
 /**
- * What the driver knows of the open trips, by their ids: the time, the riders, and all else as one text. An earlier release kept no `pickUps`.
+ * What the driver knows of the open trips, by their ids: the time, the riders, and all else as one text.
  * `unconfirmed`: the trip has only been shown. `read`: another start that has been shown since.
  */
 export type KnownTrips = Readonly<
@@ -155,7 +153,7 @@ export type KnownTrips = Readonly<
       from: number
       who: string
       rest: string
-      pickUps?: readonly PickUp[]
+      pickUps: readonly PickUp[]
       unconfirmed?: boolean
       read?: number
     }>
@@ -163,7 +161,7 @@ export type KnownTrips = Readonly<
 >
 
 export const isKnownTrips = (stored: unknown): stored is KnownTrips =>
-  typeof stored === "object" && stored !== null && Object.values(stored).every((trip) => typeof trip?.from === "number")
+  typeof stored === "object" && stored !== null && Object.values(stored).every((trip) => typeof trip?.from === "number" && Array.isArray(trip.pickUps))
 
 type TripNews = Readonly<{
   id: string
@@ -214,7 +212,7 @@ export function newsSince(
     .flatMap(([id, { from, who, rest }]): TripNews[] => {
       const before = known[id]
       const now = current[id]
-      const riders = before && now ? riderNews(before, now) : []
+      const riders = before && now ? riderNews(before.pickUps, now.pickUps) : []
       const otherCar = before !== undefined && before.rest.split(" ")[0] !== rest.split(" ")[0]
       const was = before?.from === from ? (before.read ?? from) : (before?.from ?? from)
       const news = (kind: TripNews["kind"]): TripNews[] => [{ id, kind, from, was, who, riders, otherCar }]

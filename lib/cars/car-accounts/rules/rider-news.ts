@@ -1,9 +1,6 @@
 // What has changed for the riders of one trip. A driver's phone runs this itself.
 
-import { itemsOf } from "@/lib/kernel/listed"
-
 export type PickUp = Readonly<{ who: string; at: number }>
-type Riders = Readonly<{ who: string; pickUps?: readonly PickUp[] }>
 
 /** `at`: the new time, or that of the one pick-up that is dropped; null where somebody no longer rides at all. */
 export type RiderNews = Readonly<{ kind: (typeof KINDS)[number]; who: string; at: number | null }>
@@ -28,18 +25,8 @@ function newsOfParty(who: string, before: readonly number[], after: readonly num
   return KINDS.flatMap((kind) => times[kind].map((at) => ({ kind, who, at })))
 }
 
-/** Who is no longer fetched, who is added, and whose time has moved. Where only the names were kept, no time is known to have moved. */
-export function riderNews(before: Riders, { who: names, pickUps = [] }: Riders): RiderNews[] {
-  const known = before.pickUps
-  if (!known) {
-    const had = itemsOf(before.who)
-    const dropped = had.filter((who) => who !== "" && !itemsOf(names).includes(who))
-    const added = pickUps.filter(({ who }) => itemsOf(who).some((name) => !had.includes(name)))
-    return [
-      ...dropped.map((who): RiderNews => ({ kind: "dropped", who, at: null })),
-      ...added.map((pickUp): RiderNews => ({ kind: "added", ...pickUp })),
-    ]
-  }
+/** Who is no longer fetched, who is added, and whose time has moved. */
+export function riderNews(known: readonly PickUp[], pickUps: readonly PickUp[]): RiderNews[] {
   const timesIn = (all: readonly PickUp[], who: string): number[] =>
     all.filter((pickUp) => pickUp.who === who).map(({ at }) => at)
   return [...new Set([...known, ...pickUps].map(({ who }) => who))]

@@ -47,7 +47,7 @@ export const answeringDraftInput = draftInput.extend({ report: z.string().max(10
 
 export const driverLinkInput = z.object({ personId: idInput, wanted: z.boolean() })
 
-/** A view that a phone has kept from an earlier release has only the first five fields. A stop without a `ride` cannot be ticked. */
+/** A stop has no `ride`, and cannot be ticked, once it was broken off or its trip is finished or cancelled. */
 export type DriverStop = Readonly<{
   at: number
   place: string

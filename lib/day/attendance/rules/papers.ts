@@ -236,6 +236,6 @@ export function reconciliationTables(roll: Roll, lines: readonly BookLine[], wor
 
 /** The line beside that of those who counted. Only a session of the congress has a secretary-general for certain. */
 export const reportSigner = (
-  { assembly = "congress", quorum }: Pick<Roll, "assembly" | "quorum">,
+  { assembly, quorum }: Pick<Roll, "assembly" | "quorum">,
   t: RegisterWords["t"],
 ): string => t(assembly === "congress" && quorum?.body !== "committee" ? "paper.signSecretary" : "paper.signChair")

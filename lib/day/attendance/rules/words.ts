@@ -18,7 +18,7 @@ export const entryTime = (entry: Pick<LogEntry, "at"> | null, zone: Zone, locale
   entry ? timeLabel(new Date(entry.at), zone, locale) : ""
 
 /** The values for a message that is worded by whose meeting it is. */
-export const assemblyIn = ({ assembly = "congress" }: Roll): { assembly: Assembly } => ({ assembly })
+export const assemblyIn = ({ assembly }: Roll): { assembly: Assembly } => ({ assembly })
 
 /** Somebody's delegation, or else what they are at this meeting: 代表, 组成人员, 列席. */
 export const groupText = (
@@ -29,7 +29,7 @@ export const groupText = (
 
 /** The heading of people without a delegation. Outside a congress they are not "others", and may be everybody who comes. */
 export function ungroupedText(roll: Roll, people: readonly RollPerson[], t: Say<"register">): string {
-  const { assembly } = assemblyIn(roll)
+  const { assembly } = roll
   const isMixed = assembly === "committee" && people.some(({ category }) => category !== "DEPUTY")
   return t("noGroup", { assembly: isMixed ? "meeting" : assembly })
 }

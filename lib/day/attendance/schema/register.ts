@@ -94,8 +94,7 @@ export type Roll = MeetingTimes & {
   readonly endsAt: number
   readonly room: string
   readonly eventTitle: string
-  /** A roll that a door has kept from an earlier release has none, and is worded as that of a congress. */
-  readonly assembly?: Assembly
+  readonly assembly: Assembly
   readonly zone: Zone
   readonly version: number
   readonly quorum: QuorumRule | null

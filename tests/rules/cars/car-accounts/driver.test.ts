@@ -3,6 +3,7 @@ import {
   calledAt,
   doorsPassedBy,
   knownOf,
+  isKnownTrips,
   newsSince,
   nextDoor,
   nextTrip,
@@ -110,12 +111,12 @@ it("says of a shared trip only who is no longer fetched, who is added and whose 
     { kind: "added", who: "戊", at: 600 },
     { kind: "moved", who: "丁", at: 707 },
   ])
-  const stored = { a: { from: 400, who: before.a.who, rest: before.a.rest } }
-  expect(newsSince(stored, before, [], 0)).toEqual([])
-  expect(newsSince(stored, after, [], 0)[0].riders).toEqual([
-    { kind: "dropped", who: "乙", at: null },
-    { kind: "added", who: "戊", at: 600 },
-  ])
+})
+
+it("takes up the trips that a phone has stored only if they are whole", () => {
+  const stored = JSON.parse(JSON.stringify(knownOf([trip("a", 400)])))
+  expect(isKnownTrips(stored)).toBe(true)
+  expect(isKnownTrips({ a: { ...stored.a, pickUps: undefined } })).toBe(false)
 })
 
 it("names the number of a stop by its holder, who need not ride", () => {
