@@ -66,7 +66,7 @@ export const channelSettings = z.object({
   scope: text,
   /** The last day of the client secret; "" when it is not known. */
   secretExpiresOn: z.union([z.literal(""), z.iso.date()]).default(""),
-  /** Whether the administrator has allowed a connection without TLS. "": never asked, as with the environment and with settings of earlier releases. */
+  /** Whether the administrator has allowed a connection without TLS. "": nobody was asked, as with the mail server of the environment. */
   encryption: z.enum(["", "required", "waived"]).default(""),
   /** Yuan for one segment of an SMS. */
   price: z.number().min(0).max(10).default(0),

@@ -25,6 +25,6 @@ export type LiveLink = {
   readonly href: string
   /** Left out where `LinkUse` has it. */
   readonly usedAt?: Date | null
-  /** A standing link of an earlier release, which does not open all that is its holder's. */
+  /** A standing link with a stored limit, which does not open all that is its holder's. */
   readonly isLimited?: boolean
 }

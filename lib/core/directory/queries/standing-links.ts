@@ -30,8 +30,8 @@ export const linksOf = (holder: LinkHolder): Prisma.StandingLinkWhereInput => ({
 const keptReach = z.object({ eventIds: z.array(z.string()), nouns: z.array(z.string()) })
 
 /**
- * What a link opens. One of an earlier release has been shown to its maker whatever they might read. It keeps what it opened at the
- * upgrade, and gains only the events in which that account issues links anyway.
+ * What a link opens. A limited link is known to a maker who may not read all that is its holder's. It opens the events and nouns
+ * that it lists, and gains only the events in which that account issues links anyway.
  */
 export async function limitsOf(link: StandingLink, tx: Tx = db()): Promise<Pick<OpenedLink, "reach" | "nouns">> {
   if (link.keptReach === null) return { reach: null, nouns: null }

@@ -46,7 +46,7 @@ export const saidAbout = Prisma.sql`said."participationId" = r."participationId"
 
 /**
  * SQL condition: the time or the room of one of the person's meetings is not what `said` answered, now or in version
- * `upTo`. Answers of earlier releases that somebody else entered name no version.
+ * `upTo`. An answer that names no version, such as a first reply entered on the guest list, counts from its time.
  */
 export const beforeMove = (upTo: Prisma.Sql = Prisma.sql`later.number`): Prisma.Sql =>
   differsFromAnswered(["time_changed", "room_changed"], upTo)

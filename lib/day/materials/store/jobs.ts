@@ -19,7 +19,7 @@ async function drawAhead(now: Date): Promise<void> {
   for (const { id, page } of pages) await storedPage(id, page)
 }
 
-/** Works out the text of open papers before anybody opens them, also of those that an earlier release has stored. */
+/** Works out the text of open papers before anybody opens them. An upload leaves that to this job. */
 async function reflowAhead(now: Date): Promise<void> {
   const files = await db().$queryRaw<{ id: string }[]>`
     SELECT f.id FROM "Material" m JOIN "Event" e ON e.id = m."eventId"

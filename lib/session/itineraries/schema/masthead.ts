@@ -10,6 +10,6 @@ export type Masthead = {
     /** From the published plan; "" before that. */
     readonly venue: string
   } | null
-  /** Earlier releases showed the contact to attendees alone, so strangers see it only once it was saved with the branding. */
+  /** A contact that was entered in the form of a meeting or of the office is for attendees. Strangers see it once the branding is saved. */
   readonly isContactPublic: boolean
 }

@@ -10,7 +10,7 @@ type StandingLinkLine = {
   readonly id: string
   /** Null when the actor may not know it. */
   readonly path: string | null
-  /** Null for all but the links of an earlier release, which open only these. */
+  /** The guarded nouns that a limited link opens. Null when it has no limit. */
   readonly nouns: string[] | null
   /** The accounts that have been shown the address and would not be today. */
   readonly outsiders: readonly string[]

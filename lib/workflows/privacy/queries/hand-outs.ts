@@ -25,10 +25,10 @@ export const handOutsAbout = (ids: readonly string[], tx: Tx = db()): Promise<Ha
       FROM "AuditEntry" a
       WHERE a.action COLLATE "C" = ANY(${[...HAND_OUTS]}) AND a.after IS NOT NULL AND (
         a.after->'_people' ?| ARRAY(SELECT id FROM own)
-        -- A long list counts for everybody of its event. Earlier releases left out the ids to say so.
+        -- A long list counts for everybody of its event, and so does an entry without ids. The log cannot be completed afterwards.
         OR a."eventId" IN (SELECT "eventId" FROM places) AND (a.after->>'_wholeList' = 'true'
           OR NOT (a.after ? '_people') AND coalesce((a.after->>'people')::int, 1) > 0)
-        -- Nobody is recorded for a token, and earlier releases recorded nobody for the directory and the log.
+        -- A token's reading, and an export of the directory or the log that was not searched for names, may hold anybody.
         OR (a.action = 'token.read' OR a."subjectId" IN ('/directory', 'audit') AND NOT (a.after ? '_wholeList'))
           AND a.at >= (SELECT min("createdAt") FROM "Person" JOIN persons USING (id))))
     SELECT entries.id::text, coalesce("eventId", ${OFFICE_ID}) AS "eventId", at, who, action, people,

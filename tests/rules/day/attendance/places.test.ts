@@ -20,6 +20,7 @@ function membersAt(kind: string, isByUnit: boolean): string[] {
     isByUnit,
     now: new Date(meeting.startsAt),
     version: 1,
+    assembly: "congress",
     endedAt: null,
     counted: false,
   })

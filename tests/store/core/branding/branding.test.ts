@@ -1,10 +1,13 @@
 import { randomBytes } from "node:crypto"
 import sharp from "sharp"
 import { expect, it } from "vitest"
+import { loadPublicMasthead } from "@/app/_link/masthead"
 import { GET } from "@/app/api/logos/[id]/route"
 import { loadBranding, loadLogo } from "@/lib/core/branding/queries"
 import { brandingInput, LOGO_LIMITS } from "@/lib/core/branding/schema"
 import { saveBranding, saveLogo } from "@/lib/core/branding/store"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { updateOfficeSettings } from "@/lib/core/office/store/settings"
 import { db } from "@/lib/platform/db"
 import { conference } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
@@ -32,6 +35,16 @@ it("an event inherits each value until it has its own, and again once that is em
   accepted(await saveLogo(actor, { eventId }))
   expect(await loadBranding(await event())).toEqual(inherited)
   expect(await db().auditEntry.count({ where: { action: "branding.update" } })).toBe(6)
+})
+
+it("strangers see the office's phone only once it is saved with the branding", async () => {
+  const { actor, eventId, event } = await conference()
+  const contactPhone = "020 7946 0000"
+  accepted(await updateOfficeSettings(actor, { ...(await officeSettingsOf()), contactPhone }))
+  expect((await loadBranding(await event())).contactPhone).toBe(contactPhone)
+  expect((await loadPublicMasthead(eventId)).branding.contactPhone).toBe("")
+  accepted(await saveBranding(actor, brandingInput.parse({ contactPhone })))
+  expect((await loadPublicMasthead(eventId)).branding.contactPhone).toBe(contactPhone)
 })
 
 it("a logo is encoded anew within its limit, and served by its hash alone", async () => {
