@@ -67,7 +67,7 @@ export const veteranTables = {
   ),
   VeteranWish: localTable(
     { id, personId: of("Person"), taskId: of("Task"), roundId: perhaps("Round") },
-    { ...office, unique: [["taskId"]], internal: "leftOver" },
+    { ...office, unique: [["taskId"]] },
   ),
   RoundEntry: localTable({ nonce: code(), roundId: of("Round") }, { ...office, key: ["nonce"] }),
 }

@@ -72,7 +72,8 @@ async function interrupted({ ready: { data }, product, ask }: Served, arrived: (
     await until("both instances book", () => tally.confirmed.size >= 10 * CLERKS)
     await ask(`INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload)
       SELECT 'drill' || n, 'drill', 'drill' || n,
-        jsonb_build_object('to', n || '@example.cn', 'subject', 's', 'text', 't', 'eventId', '', 'name', 'n')
+        jsonb_build_object('to', n || '@example.cn', 'subject', 's', 'text', 't', 'eventId', '', 'name', 'n',
+          'content', '{"locale": "en", "title": "s", "body": "t"}'::jsonb)
       FROM generate_series(1, ${MAILS}) n`)
     await until("mail is under way", () => arrived().length >= MAILS / 3)
     process.kill(-second.pid, "SIGKILL")

@@ -9,6 +9,7 @@ import { smtpTransport } from "@/lib/platform/mail"
 import { migrate } from "@/lib/platform/migrate"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { urlOf } from "@/lib/platform/postgres/place"
+import { plainMail } from "@/tests/support/plain-mail"
 import { endLater } from "../bench/end-later"
 import type { BenchLine } from "../bench/line"
 import { type MailServer, startMailServer } from "../store/core/notices/mail/mail-server"
@@ -100,7 +101,7 @@ async function delivered(url: string, mail: MailServer): Promise<string[]> {
 async function mailLines(server: string, rounds: number): Promise<BenchLine[]> {
   const mail = await startMailServer()
   const trial = await trialOf("drain-mail", { server, from: "fresh", template: "mailing" }, async () => {
-    const payload = (n: number) => ({ to: `${n}@example.cn`, subject: "通知", text: "通知", eventId: "", name: "" })
+    const payload = (n: number) => ({ to: `${n}@example.cn`, ...plainMail("通知", "通知"), eventId: "", name: "" })
     const data = Array.from({ length: MAILS }, (_, n) => ({ kind: "drill", dedupeKey: `${n}`, payload: payload(n) }))
     await db().outboxMessage.createMany({ data })
     return { SMTP_URL: mail.url }

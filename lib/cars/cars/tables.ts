@@ -64,7 +64,7 @@ export const carsTables = {
     {
       belongsTo,
       internal:
-        "onwardIds shape at arrive backAt groupCount alone payerIsOpen essential wheelchair escort doorMinutes originKind originKey state selfApproved keptLeaveKeys askedById createdAt revision",
+        "onwardIds shape at arrive backAt groupCount alone payerIsOpen essential wheelchair escort doorMinutes originKind originKey state selfApproved keptLeaveKeys warnedMoves askedById createdAt revision",
     },
   ),
   CarRider: localTable(

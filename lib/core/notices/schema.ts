@@ -11,8 +11,8 @@ export const mailPayload = z.object({
   to: z.string().max(254),
   subject: z.string().max(300),
   text: z.string().max(100_000),
-  /** What the HTML is made from. Mails of release 0.5 and earlier have none. */
-  content: mailContent.nullish(),
+  /** What the HTML is made from. */
+  content: mailContent,
   eventId: z.string(),
   /** The event whose branding it has, if that is not `eventId`. */
   brandingOf: z.string().optional(),
@@ -32,9 +32,7 @@ export const mailPayload = z.object({
   /** What the calendar was sent before this entry: an `InvitationState`. */
   calendarBefore: z.json().optional(),
   /** For a notice that carries a calendar entry: the mail that the entry would have had. */
-  calendarMail: z
-    .object({ round: z.string(), subject: z.string(), text: z.string(), content: mailContent.nullish() })
-    .optional(),
+  calendarMail: z.object({ round: z.string(), subject: z.string(), text: z.string(), content: mailContent }).optional(),
   /** Set for a message that is worded anew before it leaves. */
   derived: z
     .object({

@@ -34,7 +34,7 @@ export async function wishesOf(tx: Tx, zone: string, where: Prisma.VeteranWishWh
 /** What each of these people asked for last. Callers check the right. */
 export async function lastWishesOf(tx: Tx, personIds: readonly string[]): Promise<Map<string, StopCard["lastWish"]>> {
   const rows = await tx.veteranWish.findMany({
-    where: { personId: { in: [...personIds] }, leftOver: false },
+    where: { personId: { in: [...personIds] } },
     select: { personId: true, task: { select: { title: true, status: true } } },
     orderBy: { taskId: "asc" },
   })

@@ -12,7 +12,6 @@ import { settleHousehold } from "./household"
 import { type OpenRoll, onVeteran } from "./open"
 import { tellTeams } from "./tell"
 import { dropVeteran, enrol, hasRecords, moveOnRoll, writeVeteran } from "./veterans"
-import { dropWishes } from "./wishes"
 
 type DeathInput = z.output<typeof deathInput>
 
@@ -66,13 +65,6 @@ export const recordDeath = (actor: Actor, input: DeathInput, now: Date) =>
       const settled = await settleHousehold(open, veteran, input)
       if (!settled.ok) return settled
     }
-    // A visit that an earlier release has left as a task must not remind anybody to call.
-    const dropped = await dropWishes(open, {
-      personId: input.personId,
-      leftOver: true,
-      task: { status: { not: "DONE" } },
-    })
-    if (!dropped.ok) return dropped
     return input.spouseName === "" ? accept(null) : keepSpouse(open, veteran, input)
   })
 

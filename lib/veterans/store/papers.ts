@@ -56,7 +56,7 @@ async function paperOf(
     return { report: rollPaper(living, input.format === "xlsx", words), people: idsOf(living) }
   }
   if (input.paper === "wishes") {
-    const wishes = await wishesOf(db(), zone, { leftOver: false })
+    const wishes = await wishesOf(db(), zone, {})
     return { report: wishesPaper(wishes, words, dayOf(now, zone), input.format === "xlsx"), people: idsOf(wishes) }
   }
   if (input.paper === "rounds")

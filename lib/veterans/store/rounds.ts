@@ -15,7 +15,6 @@ import { madeOn, nextRound } from "../rules/repeat"
 import { MOST_ROUND_DAYS, type oneRoundInput, type Round, type roundInput } from "../schema/round"
 import { ROLL_ID } from "../schema/veteran"
 import { type OpenRoll, onRoll, onRound, roundSubject } from "./open"
-import { dropWishes } from "./wishes"
 
 type RoundInput = z.output<typeof roundInput>
 type OneRound = z.output<typeof oneRoundInput>
@@ -152,17 +151,16 @@ export const closeRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
     return accept(null)
   })
 
-/** Opens a closed round again. It follows the roll of today. Open tasks that earlier releases made of its stops are deleted. */
+/** Opens a closed round again. It follows the roll of today. */
 export const reopenRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
-  onRoll<null>(actor, now, async (open) => {
-    const { tx } = open
+  onRoll<null>(actor, now, async ({ tx }) => {
     const round = await tx.round.findUnique({ where: { id: roundId } })
     if (!round) return refuse({ code: "no_such_round" })
     if (!round.closedAt) return accept(null)
     await tx.roundStop.updateMany({ where: { roundId }, data: { counted: false } })
     await tx.round.update({ where: { id: roundId }, data: { closedAt: null } })
     await writeAudit(tx, actor, { action: "round.reopen", subject: roundSubject(round) })
-    return dropWishes(open, { roundId, leftOver: true, task: { status: { not: "DONE" } } })
+    return accept(null)
   })
 
 /**

@@ -2,7 +2,6 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { staffPlacesInOffice } from "@/lib/core/directory/store/office-list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -104,22 +103,16 @@ export const finishWish = (actor: Actor, { wishId, done, result }: z.output<type
     return accept(null)
   })
 
-/** Deletes these wishes with their tasks. */
-export async function dropWishes({ tx, actor }: OpenRoll, where: Prisma.VeteranWishWhereInput): Promise<Outcome<null>> {
-  const wishes = await tx.veteranWish.findMany({ where, include: { person: true } })
-  if (wishes.length === 0) return accept(null)
-  const tasks = await openTasks(tx, THE_PROGRAM, OFFICE_ID)
-  const written = tasks.ok
-    ? await writeTasks(tasks.value, THE_PROGRAM, "task.delete", { drop: wishes.map(({ taskId }) => taskId) })
-    : tasks
-  if (!written.ok) return written
-  for (const { personId, person } of wishes)
-    await writeAudit(tx, actor, {
-      action: "veterans.wish_delete",
-      subject: personSubject({ personId, name: person.name }),
-    })
-  return accept(null)
-}
-
+/** Deletes a wish with its task. */
 export const deleteWish = (actor: Actor, { wishId }: z.output<typeof oneWishInput>, now: Date) =>
-  onRoll<null>(actor, now, (open) => dropWishes(open, { id: wishId }))
+  onRoll<null>(actor, now, async ({ tx }) => {
+    const wish = await tx.veteranWish.findUnique({ where: { id: wishId }, include: { person: true } })
+    if (!wish) return accept(null)
+    const tasks = await openTasks(tx, THE_PROGRAM, OFFICE_ID)
+    if (!tasks.ok) return tasks
+    const written = await writeTasks(tasks.value, THE_PROGRAM, "task.delete", { drop: [wish.taskId] })
+    if (!written.ok) return written
+    const subject = personSubject({ personId: wish.personId, name: wish.person.name })
+    await writeAudit(tx, actor, { action: "veterans.wish_delete", subject })
+    return accept(null)
+  })

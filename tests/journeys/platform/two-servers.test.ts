@@ -58,7 +58,8 @@ test("whoever sits at one server sees what is done at the other", async () => {
 test("each mail leaves once, whichever server sends it", async () => {
   await rows(
     `INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload)
-     SELECT 'shared' || n, 'test', 'shared' || n, jsonb_build_object('to', 'a@example.cn', 'subject', 's', 'text', 't', 'eventId', '', 'name', 'n')
+     SELECT 'shared' || n, 'test', 'shared' || n, jsonb_build_object('to', 'a@example.cn', 'subject', 's', 'text', 't', 'eventId', '', 'name', 'n',
+       'content', '{"locale": "en", "title": "s", "body": "t"}'::jsonb)
      FROM generate_series(1, 400) n`,
   )
   const left = `SELECT count(*)::int AS n FROM "OutboxMessage" WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND kind = 'test'`

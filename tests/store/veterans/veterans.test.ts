@@ -44,13 +44,14 @@ import { closeRound, deleteRound, keepRounds, reopenRound, saveRound } from "@/l
 import { arrangeStop, markStop, shareOutRound } from "@/lib/veterans/store/stops"
 import { saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, saveVeteran } from "@/lib/veterans/store/veterans"
-import { finishWish, saveWish } from "@/lib/veterans/store/wishes"
+import { deleteWish, finishWish, saveWish } from "@/lib/veterans/store/wishes"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { cardsOfLink, currentCardsOf } from "@/lib/workflows/personal-page/queries"
 import { heldAbout } from "@/lib/workflows/privacy/queries/held"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
-import { freshDatabase } from "@/tests/support/database"
+import { asOwner, freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
+import { runMigrationPart } from "@/tests/support/releases/migration-part"
 import { undoNewest } from "@/tests/support/row-steps"
 import { waitingLines } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
@@ -353,19 +354,31 @@ test("a phone's entries count once, a wish is a task of the responsible person, 
   expect(JSON.stringify(left)).not.toContain("李守信")
 })
 
-test("a task that an earlier release made of an unrecorded visit is no opinion, and finishing it records no visit", async () => {
+test("the upgrade makes a finished task of an unrecorded visit the note of its stop, and keeps an open one", async () => {
   const { roundId } = await makeRound("festival", "中秋慰问")
-  const personId = await idOf("周桂芳")
-  const task = { wishId: "left-over", roundId, personId, ownerIds: [leaderId], dueDay: "2027-01-11" }
-  accepted(await saveWish(keeper, { ...task, text: "完成“中秋慰问”：周桂芳" }, NOW))
-  await db().veteranWish.update({ where: { id: task.wishId }, data: { leftOver: true } })
-  await db().round.update({ where: { id: roundId }, data: { closedAt: NOW } })
-  accepted(await finishWish(keeper, { wishId: task.wishId, done: true, result: "本人去外地，未见到" }, NOW))
+  const [personId, otherId] = [await idOf("周桂芳"), await idOf("新同志")]
+  const task = { roundId, personId, ownerIds: [leaderId], dueDay: "2027-01-11" }
+  accepted(await saveWish(keeper, { ...task, wishId: "finished", text: "完成“中秋慰问”：周桂芳" }, NOW))
+  accepted(await saveWish(keeper, { ...task, wishId: "open", personId: otherId, text: "完成“中秋慰问”：新同志" }, NOW))
   accepted(await saveWish(keeper, { ...task, wishId: "own", text: "希望检修水管" }, NOW))
-  const opinions = await paper({ paper: "wishes", format: "xlsx" })
-  expect.soft([opinions.includes("检修水管"), opinions.includes("未见到")]).toEqual([true, false])
-  accepted(await reopenRound(keeper, { roundId }, NOW))
-  expect((await tally(roundId)).visited).toBe(0)
+  const night = new Date("2027-01-11T17:00:00Z")
+  accepted(await finishWish(keeper, { wishId: "finished", done: true, result: "本人去外地，未见到" }, night))
+  accepted(await finishWish(keeper, { wishId: "own", done: true, result: "已修好" }, night))
+  await asOwner(`ALTER TABLE "VeteranWish" ADD "leftOver" boolean NOT NULL DEFAULT false;
+    UPDATE "VeteranWish" SET "leftOver" = true WHERE id IN ('finished', 'open')`)
+  const noted = () => Promise.all([db().apiChange.findMany({ orderBy: { id: "asc" } }), db().outboxMessage.count()])
+  const before = await noted()
+  await runMigrationPart("0148_mails_visits_warnings", "-- Visits")
+  expect(await noted()).toEqual(before)
+  const { lines, wishes } = await roundPage(keeper, roundId, NOW)
+  expect(lines.find(({ stop }) => stop.personId === personId).stop).toMatchObject({
+    result: "",
+    note: "2027-01-12 完成“中秋慰问”：周桂芳 本人去外地，未见到",
+    resultBy: keeper.name,
+  })
+  expect(wishes.map(({ id }) => id)).toEqual(["open", "own"])
+  accepted(await deleteWish(keeper, { wishId: "open" }, NOW))
+  expect(await db().task.count({ where: { title: { startsWith: "完成“中秋慰问”" } } })).toBe(0)
   accepted(await deleteRound(keeper, { roundId }, NOW))
 })
 

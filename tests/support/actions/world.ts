@@ -6,6 +6,7 @@ import { derivedKey } from "@/lib/platform/secret"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { bigHall } from "@/tests/support/paper-plan"
 import { sessionPlan } from "@/tests/support/paper-session"
+import { plainMail } from "@/tests/support/plain-mail"
 import { emptyTables } from "../database"
 import { makeCarsWorld } from "./cars-world"
 import { makeDeputyRecordWorld } from "./deputy-record-world"
@@ -197,7 +198,7 @@ async function makePaperwork(): Promise<void> {
       { id: WORLD.partLeaveId, participationId, meetingId, saidById: `link:${participationId}`, ...asked },
     ],
   })
-  const payload = { to: "a@example.cn", subject: "通知", text: "请到会", eventId, name: "人员甲" }
+  const payload = { to: "a@example.cn", ...plainMail("通知", "请到会"), eventId, name: "人员甲" }
   const failedAt = new Date()
   await db().outboxMessage.create({ data: { id: WORLD.mailId, kind: "mail", dedupeKey: "mail", payload, failedAt } })
   const byHand = {

@@ -22,7 +22,6 @@ export const AUDIT_READERS: Readonly<Record<string, string>> = {
   "lib/veterans/queries/pages.ts": "disclosures: who has read a health note",
   "lib/workflows/privacy/queries/hand-outs.ts": "disclosures: the files that named a person",
   "lib/workflows/privacy/queries/traces.ts": "finds what the log itself holds about people",
-  "lib/workflows/privacy/queries/former-places.ts": "narrows the published versions that erasure searches",
   "lib/workflows/privacy/store/erase-audit.ts": "erases a person from the log",
 
   "lib/cli/demo/unfinished.ts": "history: a demo to which anybody has ever signed in is not emptied",
@@ -30,7 +29,6 @@ export const AUDIT_READERS: Readonly<Record<string, string>> = {
   "lib/cli/repair-times/history.ts": "history: works out when shifted times were written",
   "lib/cli/restore-known.ts": "history: what has happened since the backup that is restored",
 
-  "lib/cars/cars/store/on-change-untied.ts": "state, still to be moved: the moves of which a rider has been warned",
   "lib/schedule/arrangement/queries/last-applied.ts": "state, still to be moved: what undoes the last arrangement",
   "lib/workflows/late-change/queries/progress.ts":
     "state, still to be moved: whether a late change's papers are printed",

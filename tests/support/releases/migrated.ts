@@ -10,6 +10,9 @@ const SETTINGS = `${replaced("settings::text", { blocksSaving: "refuse", blocksP
 const KINDS = { PLENARY: "全体会议", PRESIDIUM: "主席团会议", DELEGATION: "代表团会议", OTHER: "其他" }
 const answered = (column: string, otherwise = "NULL"): string =>
   `coalesce((SELECT ${column} FROM "Presence" p WHERE p.id = t.id), ${otherwise})`
+/** A payload without the content that was made of its subject and its text. */
+const MAIL_TEXT = `(CASE WHEN (payload->'content') - '{locale,body,button}'::text[] = jsonb_build_object('title', payload->'subject')
+  THEN payload - 'content' ELSE payload END)`
 
 /** Where each migration has put stored values. One that changes or moves any needs its entry here. */
 const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
@@ -50,7 +53,7 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   "0100": {
     // A failed mail had neither a body nor a topic.
     "HandMessage.words": `words - 'isDerived' - 'fullText' - CASE WHEN words->'body' IS NULL THEN 'topic' ELSE '' END`,
-    "OutboxMessage.payload": "payload - 'derived'",
+    "OutboxMessage.payload": `${MAIL_TEXT} - 'derived'`,
   },
   // The marks have become columns, which tests/store/session/tasks/upgrade.test.ts compares.
   "0132": { "Task.told": null },
@@ -58,6 +61,8 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   "0138": { "PlanVersion.snapshotStamp": null },
   // Undo history that no release after c8b65e88 could use. The marks in `HeardFact` are compared as those of 0132.
   "0145": { "CarChange.*": null, "Round.lastPlan": null },
+  // tests/store/veterans/veterans.test.ts checks what becomes of the tasks that had this mark.
+  "0148": { "OutboxMessage.payload": MAIL_TEXT, "VeteranWish.leftOver": null },
 }
 
 /** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/conference.test.ts checks what they become. */

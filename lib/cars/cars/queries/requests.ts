@@ -16,7 +16,7 @@ const stateOf = z.enum(REQUEST_STATES)
 export async function requestsOf(tx: Tx, where: Prisma.CarRequestWhereInput): Promise<CarRequest[]> {
   const rows = await tx.carRequest.findMany({
     where,
-    omit: { createdAt: true, keptLeaveKeys: true },
+    omit: { createdAt: true, keptLeaveKeys: true, warnedMoves: true },
     include: {
       riders: { select: { personId: true, person: { select: { name: true } } }, orderBy: { position: "asc" } },
       payerPerson: { select: { name: true } },

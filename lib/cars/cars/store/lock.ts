@@ -22,7 +22,7 @@ export const CAR_STEPS: KeepRules = {
   ],
   hidesTitle: async (tx, id) => (await tx.carRequest.count({ where: { id, AND: PRIVATE_REQUESTS } })) > 0,
   except: ["HealthRemark"],
-  spared: { CarRequest: ["keptLeaveKeys"] },
+  spared: { CarRequest: ["keptLeaveKeys", "warnedMoves"] },
 }
 
 /** All who change requests, trips or holds of the fleet take turns, so that numbers have no gaps and a refusal can name the holder. */

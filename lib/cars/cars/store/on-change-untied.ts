@@ -1,7 +1,7 @@
-import { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import type { AnswerLine, Change, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { textIn } from "@/lib/kernel/worded"
@@ -15,10 +15,6 @@ import { requestSubject } from "./requests"
 import { tellAboutCars } from "./tell"
 
 const say = wordsOf("cars")
-
-/** The action under which the log has a warning, with the moves that it was about. */
-const WARN = "car_request.warn"
-const warning = z.object({ _moves: z.array(z.string()) })
 
 /** The requests that people have made for themselves, and that nothing ties to a meeting. */
 export const UNTIED: Prisma.CarRequestWhereInput = { state: { in: LIVE_STATES }, originKind: "link", meetingId: null }
@@ -47,12 +43,13 @@ export async function leftBehind(change: Change, tx: Tx): Promise<Untied[]> {
   const own = (await servedRequests(tx, { ...UNTIED, at: { gt: now }, OR: spans }))
     .filter((request) => legsBegun(request).length === 0)
     .filter(({ riderIds }) => before.participants.some(({ personId }) => riderIds.includes(personId)))
-  const about = { subjectKind: "car_request", subjectId: { in: own.map(({ id }) => id) }, action: WARN }
-  const earlier = isPublishing && own.length > 0 ? await tx.auditEntry.findMany({ where: about }) : []
+  const where = { id: { in: own.map(({ id }) => id) } }
+  const warned =
+    isPublishing && own.length > 0
+      ? await tx.carRequest.findMany({ where, select: { id: true, warnedMoves: true } })
+      : []
   return own.flatMap((request): Untied[] => {
-    const known = earlier.flatMap(({ subjectId, after }) =>
-      subjectId === request.id ? (warning.safeParse(after).data?._moves ?? []) : [],
-    )
+    const known = warned.find(({ id }) => id === request.id)?.warnedMoves ?? []
     const moves = all.filter(({ from, to }) => from <= request.at && request.at <= to).map(({ mark }) => mark)
     if (moves.every((mark) => known.includes(mark))) return []
     const pickUpAt = request.rides.find(({ leg }) => leg === "OUT")?.pickUpAt
@@ -75,6 +72,10 @@ export async function tellOfUntied({ tx, actor, now }: Writing, untied: readonly
     const personIds = [...request.riderIds, ...(dispatcher?.personId ? [dispatcher.personId] : [])]
     const whole = { about: request.id, until: request.at }
     await tellAboutCars(tx, { personIds, lines: (locale) => [textIn(line.words, locale)], whole }, now)
-    await writeAudit(tx, actor, { action: WARN, subject: requestSubject(request), after: { _moves: [...moves] } })
+    // Undo does not take back a warning that has been given.
+    await unnoted(tx, () =>
+      tx.carRequest.update({ where: { id: request.id }, data: { warnedMoves: { push: [...moves] } } }),
+    )
+    await writeAudit(tx, actor, { action: "car_request.warn", subject: requestSubject(request) })
   }
 }

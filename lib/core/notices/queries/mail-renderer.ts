@@ -5,10 +5,8 @@ import {
   type MailDesigner,
   type MailOptions,
 } from "@/lib/core/branding/queries/mail-designer"
-import type { MailContent } from "@/lib/core/branding/schema/mail"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
-import { officeLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { withOwnPage } from "../rules/own-page"
@@ -17,15 +15,8 @@ import type { MailPayload } from "../schema"
 type RenderedMail = DesignedMail & { readonly subject: string; readonly text: string }
 export type MailRenderer = (payload: MailPayload, options?: MailOptions) => RenderedMail
 
-/** For a mail that an earlier release has left in the outbox, with only its text. */
-function contentOfText({ subject, text, pageOf }: MailPayload): MailContent {
-  const locale = officeLocale()
-  const button = pageOf ? { label: wordsFor(locale, "notices")("mail.buttons.other"), line: "" } : undefined
-  return { locale, title: subject, body: withOwnPage(text, pageOf ?? "", null), button }
-}
-
 /** Calendars offer Yes and No even where no mailbox reads them, so the mail says where those go. */
-function calendarHint({ calendar }: MailPayload, { locale, button }: MailContent): string {
+function calendarHint({ calendar, content: { locale, button } }: MailPayload): string {
   if (calendar?.asksReply !== false || calendar.cancelled) return ""
   const values = { email: calendar.organizer.email, hasLink: String(button !== undefined) }
   return wordsFor(locale, "notices")("invitation.notRecorded", values)
@@ -44,9 +35,8 @@ export async function loadMailRenderer(payloads: readonly MailPayload[], tx: Tx 
     const design = designers.get(brandedBy(payload))
     if (!design) throw new Error("The renderer was not loaded for this mail")
     const { subject, text, pageOf = payload.passwordLinkId ?? "", content, calendar } = payload
-    const worded = content ?? contentOfText(payload)
-    const hint = calendarHint(payload, worded)
-    const shown = hint ? { ...worded, request: [worded.request, hint].filter(Boolean).join("\n") } : worded
+    const hint = calendarHint(payload)
+    const shown = hint ? { ...content, request: [content.request, hint].filter(Boolean).join("\n") } : content
     // A calendar would show the invitation and its session in the file as two entries.
     const others = calendar?.fileUid ? shown.calendar?.filter(({ uid }) => uid !== calendar.fileUid) : undefined
     const designed = design(subject, calendar ? { ...shown, calendar: others } : shown, options)

@@ -159,6 +159,7 @@ export async function tellPeople(
   }
   if (toGroup && open.has("robot")) {
     const text = `${shortTitle} ${toGroup}`
+    const content = { locale: officeLocale(), title: shortTitle, body: toGroup }
     await enqueue(
       tx,
       [
@@ -166,7 +167,7 @@ export async function tellPeople(
           ...round,
           channel: "robot",
           dedupeKey: `robot:${key}`,
-          payload: { eventId, quiet, text, short: text, subject: toGroup, to: "", name: "" },
+          payload: { eventId, quiet, text, content, short: text, subject: toGroup, to: "", name: "" },
         },
       ],
       now,

@@ -22,7 +22,6 @@ export function asTest(
   { eventId, subject, content, pageOf = "" }: MailPayload,
   { to, name, page, mark }: Test,
 ): MailPayload {
-  if (!content) throw new Error("A mail was worded without its content")
   const button = content.button && {
     ...content.button,
     href: page,

@@ -5,7 +5,6 @@ import { inEventAs } from "@/lib/core/events/store/lock"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { enqueue } from "@/lib/core/notices/store/outbox"
 import type { Actor } from "@/lib/kernel/actor"
-import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { baseUrl } from "@/lib/platform/base-url"
 import { wordsFor } from "@/lib/platform/messages"
@@ -34,8 +33,7 @@ export const sendTestMail = (actor: Actor, input: TestMailInput, now: Date): Pro
       to: input.to,
       name: actor.name,
       page: `${baseUrl()}/events/${event.id}/preview?person=${readerId}`,
-      mark: (subject) =>
-        wordsFor(found.value.payload.content?.locale ?? officeLocale(), "mailings")("mail.test", { subject }),
+      mark: (subject) => wordsFor(found.value.payload.content.locale, "mailings")("mail.test", { subject }),
     })
     const key = prefix + newId()
     await enqueue(tx, [{ kind: "test", round: key, dedupeKey: key, payload }], now)

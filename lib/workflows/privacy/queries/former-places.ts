@@ -1,4 +1,3 @@
-import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { db, type Tx } from "@/lib/platform/db"
 
 /** Places that these persons no longer have on a list, but in a version of its plan. It reads every version, so it is slow. */
@@ -15,5 +14,5 @@ export const formerPlaces = async (personIds: readonly string[], tx: Tx = db()) 
 export const loadHandOverEvents = (personIds: readonly string[], tx: Tx): Promise<{ eventId: string }[]> =>
   tx.$queryRaw`
     SELECT DISTINCT "eventId" FROM "PlanVersion", jsonb_array_elements(snapshot->'people') entry
-    WHERE "eventId" = ANY(ARRAY(SELECT DISTINCT "eventId" FROM "AuditEntry" WHERE action = ${NAME_GIVEN}))
+    WHERE "eventId" = ANY(ARRAY(SELECT DISTINCT "eventId" FROM "Participation" WHERE "forUnit" <> ''))
       AND entry->>'personId' = ANY(${[...personIds]})`

@@ -10,6 +10,7 @@ import { loadAssigner } from "@/lib/session/tasks/queries/own-sheet"
 import { typedDuesOf } from "@/lib/session/tasks/queries/typed-dues"
 import { event } from "@/tests/store/core/meetings/stage"
 import { asOwner, freshDatabase } from "@/tests/support/database"
+import { runMigrationPart } from "@/tests/support/releases/migration-part"
 
 freshDatabase({ forEachTest: true })
 
@@ -84,12 +85,28 @@ test("a card task gets its last list of moves, which counts as accepted only if 
   })
 })
 
-test("a ride gets each decision to keep it, and the API's feed shows no change", async () => {
+async function addRide(): Promise<string> {
   const { id: placeId } = await db().place.create({ data: { name: "县政府" } })
   const asked = { originKind: "form", state: "APPROVED", askedById: "", askedByName: "", createdAt: EARLIER }
   const { id } = await db().carRequest.create({
     data: { ...asked, fromId: placeId, toId: placeId, shape: "ONE_WAY", at: LATER },
   })
+  return id
+}
+
+test("a ride gets each move of which its riders were warned, and the API's feed shows no change", async () => {
+  const id = await addRide()
+  await log("car_request.warn", id, { after: { _moves: ["a", "b"] } })
+  await log("car_request.warn", id, { after: { _moves: ["b", "c"] } })
+  await log("car_request.warn", id)
+  const feed = await db().apiChange.findMany({ orderBy: { id: "asc" } })
+  await runMigrationPart("0148_mails_visits_warnings", "-- Rides")
+  expect((await db().carRequest.findUniqueOrThrow({ where: { id } })).warnedMoves).toEqual(["a", "b", "c"])
+  expect(await db().apiChange.findMany({ orderBy: { id: "asc" } })).toEqual(feed)
+})
+
+test("a ride gets each decision to keep it, and the API's feed shows no change", async () => {
+  const id = await addRide()
   await log("car_request.keep", id, { after: { startsAt: EARLIER.toISOString(), _leaveIds: ["a"] } })
   await log("car_request.keep", id, { after: { startsAt: LATER.toISOString(), _leaveIds: ["b", "c"] } })
   await log("car_request.keep", id)

@@ -5,9 +5,8 @@ import { importScheduleFile } from "@/lib/cli/demo/import-files"
 import { brandingInput } from "@/lib/core/branding/schema"
 import { saveBranding, saveLogo } from "@/lib/core/branding/store"
 import { raiseDraft } from "@/lib/core/events/store/draft"
-import { noticeInput } from "@/lib/core/notices/schema"
+import { mailPayload, noticeInput } from "@/lib/core/notices/schema"
 import { drainOutbox } from "@/lib/core/notices/store/drain"
-import { enqueue } from "@/lib/core/notices/store/outbox"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { updateOfficeSettings } from "@/lib/core/office/store/settings"
@@ -21,6 +20,7 @@ import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list
 import { type MailServer, startMailServer } from "@/tests/store/core/notices/mail/mail-server"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { runMigrationPart } from "@/tests/support/releases/migration-part"
 import { logoFile } from "./logo"
 
 freshDatabase({ forEachTest: true })
@@ -208,18 +208,33 @@ it("the HTML stays under 100 kB whatever is written, and the plain text stays wh
   expect(mail.text).toContain(body.trim())
 })
 
-it("a mail that an earlier release left in the outbox gets the design and its button", async () => {
-  const { eventId, idOf, linkOf } = await planned(TWO_DAYS)
+it("the upgrade gives the design and its button to a mail that has only a text, and leaves the others", async () => {
+  const { actor, eventId, idOf, linkOf } = await planned(TWO_DAYS)
   const [pageOf, token] = [await idOf("Noah Reid"), await linkOf("Noah Reid")]
-  const payload = {
-    to: "noah@example.org",
-    name: "",
-    eventId,
-    pageOf,
-    subject: "Old",
-    text: `Hello\n\nYour page: {@${pageOf}}`,
-  }
-  await enqueue(db(), [{ kind: "notice", dedupeKey: "old", payload }], NOW)
+  const words = { subject: "Old", text: `Hello\n\nYour page: {@${pageOf}}\n\nGoodbye` }
+  const payload = { ...words, to: "noah@example.org", name: "", eventId, pageOf }
+  await db().outboxMessage.create({ data: { kind: "notice", dedupeKey: "old", payload, nextTryAt: NOW } })
+  await runMigrationPart("0148_mails_visits_warnings", "-- Mails")
   const mail = await receive()
-  expect([shown(mail).includes("Hello"), hrefs(mail)]).toEqual([true, [`https://events.invalid/p/${token}`]])
+  expect(shown(mail)).toMatch(/Hello Goodbye [&#\d;]* Open my page/)
+  expect(hrefs(mail)).toEqual([`https://events.invalid/p/${token}`])
+
+  const notice = { eventId, title: "Parking", body: "Use gate 2.", audience: { everybody: true } }
+  accepted(await sendNotice(actor, noticeInput.parse(notice), NOW))
+  const all = () => db().outboxMessage.findMany({ orderBy: { id: "asc" } })
+  const before = await all()
+  await runMigrationPart("0148_mails_visits_warnings", "-- Mails")
+  expect(await all()).toEqual(before)
+})
+
+it("the upgrade words a calendar's own mail too, in Chinese unless the organisation has another language", async () => {
+  const calendarMail = { round: "r", subject: "邀请", text: "请到会\n\n{@p}", content: null }
+  const payload = { to: "", name: "", eventId: "", pageOf: "p", subject: "通知", text: "会场调整", calendarMail }
+  await db().officeSettings.deleteMany()
+  await db().outboxMessage.create({ data: { kind: "notice", dedupeKey: "old", payload } })
+  await runMigrationPart("0148_mails_visits_warnings", "-- Mails")
+  const upgraded = mailPayload.parse((await db().outboxMessage.findFirstOrThrow()).payload)
+  const button = { label: "打开个人页面", line: "" }
+  expect(upgraded.content).toEqual({ locale: "zh-CN", title: "通知", body: "会场调整", button })
+  expect(upgraded.calendarMail.content).toEqual({ locale: "zh-CN", title: "邀请", body: "请到会", button })
 })

@@ -29,6 +29,7 @@ export const queue = (channel: SendingChannel, people: readonly number[], how: H
       phone: phoneOf(nth),
       subject: title,
       text: title,
+      content: { locale: "zh-CN" as const, title, body: title },
       short: title,
       values: { name: "王伟", title },
     },

@@ -11,6 +11,7 @@ import { type MailTransport, refusedByVendor, transportOf } from "@/lib/platform
 import { db } from "@/lib/platform/db"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { plainMail } from "@/tests/support/plain-mail"
 import { expectConsole } from "@/tests/support/quiet"
 import { rounds } from "@/tests/support/rounds"
 import { downFor, emptyChannels, firstPeople, phoneOf, tally } from "./queue"
@@ -77,7 +78,7 @@ function messageTo(channel: SendingChannel, nth: number, kind: string) {
     dedupeKey: subject,
     round: "round",
     orderKey: kind === "calendar" ? subject : undefined,
-    payload: { ...payload, subject, text: "王伟：\n\n会场调整", short: "会场调整" },
+    payload: { ...payload, ...plainMail(subject, "王伟：\n\n会场调整"), short: "会场调整" },
   }
 }
 

@@ -8,6 +8,7 @@ import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { startMailServer } from "@/tests/store/core/notices/mail/mail-server"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { plainMail } from "@/tests/support/plain-mail"
 import { expectConsole } from "@/tests/support/quiet"
 import { minute, notify, pumpAt, switchOn } from "./sending"
 
@@ -63,7 +64,7 @@ it("the delivery log gives a round the subject of most of its messages", async (
     kind: "test",
     dedupeKey: String(nth),
     round: "round",
-    payload: { eventId, name: "王伟", to: "wang@example.cn", subject, text: "" },
+    payload: { eventId, name: "王伟", to: "wang@example.cn", ...plainMail(subject, "") },
   }))
   await enqueue(db(), messages, minute(0))
   expect((await deliveriesFor(organiser, eventId, { round: "", search: "" })).shown.title).toBe("A change")

@@ -12,6 +12,7 @@ import { accepted, NOW, published } from "@/tests/store/workflows/publishing/flo
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { newLink } from "@/tests/support/new-link"
+import { runMigrationPart } from "@/tests/support/releases/migration-part"
 import { rowsWithTokens } from "@/tests/support/stored-tokens"
 import { ask } from "@/tests/support/whole-state"
 
@@ -82,6 +83,7 @@ it("addresses that earlier versions stored are replaced by the upgrade, waiting 
     readFileSync("prisma/migrations/0012_outbox_without_addresses/migration.sql", "utf8").split(/^-- Mails.*$/m)[1] ??
       "",
   )
+  await runMigrationPart("0148_mails_visits_warnings", "-- Mails")
   expect(await rowsWithTokens(process.env.DATABASE_URL ?? "")).toEqual([])
   expect(JSON.stringify(await db().outboxMessage.findMany({ select: { payload: true } }))).not.toContain(lost)
   expect(await placesIn((await sent()).known)).toMatchObject([{ participationId: li() }])

@@ -19,7 +19,7 @@ import { changeInput } from "@/lib/workflows/late-change/schema"
 import { giveName, giveNameAtDoor } from "@/lib/workflows/placeholders/store/give-name"
 import { eraseByRule, erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
-import { freshDatabase } from "@/tests/support/database"
+import { emptyTables, freshDatabase } from "@/tests/support/database"
 import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { LONDON } from "@/tests/support/office-profile"
 import { textInFile } from "@/tests/support/readers/file-text"
@@ -144,6 +144,17 @@ it("covers a name by the group text of a first notice that is still to be posted
   const first = await db().notice.findFirst({ where: { eventId }, orderBy: { id: "asc" } })
   expect(matter.round).toBe((await matterFor(admin, `notice:${first.id}`, MONDAY)).round)
   expect((await groupTextOf(matter)).covers.map(({ name }) => name)).toContain("Ruth Oakes")
+})
+
+it("erases a former holder from the versions after the audit log has expired", async () => {
+  await give("Tess Lorne", "Ruth Oakes")
+  const { id } = await db().person.findFirstOrThrow({ where: { name: "Tess Lorne" } })
+  await give("Ruth Oakes", "Tess Lorne")
+  const isInVersions = async () => JSON.stringify(await db().planVersion.findMany()).includes("Tess Lorne")
+  await emptyTables("AuditEntry")
+  expect(await isInVersions()).toBe(true)
+  await eraseByRule(id, [])
+  expect(await isInVersions()).toBe(false)
 })
 
 it("erases a former holder without the next, and leaves every version readable", async () => {

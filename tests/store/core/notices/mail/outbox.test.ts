@@ -5,6 +5,7 @@ import type { Mail, MailTransport } from "@/lib/platform/channels/sender"
 import { db } from "@/lib/platform/db"
 import { messageIdFor, smtpTransport } from "@/lib/platform/mail"
 import { freshDatabase } from "@/tests/support/database"
+import { plainMail } from "@/tests/support/plain-mail"
 import { expectConsole } from "@/tests/support/quiet"
 import { startMailServer } from "./mail-server"
 
@@ -16,7 +17,7 @@ const later = (minutes: number): Date => new Date(NOW.getTime() + minutes * 60_0
 const message = (key: string, to = "ligong@example.cn") => ({
   kind: "notice",
   dedupeKey: key,
-  payload: { to, subject: "会议安排已发布", text: "李龚：\n请看您的日程。", eventId: "e", name: "李龚" },
+  payload: { to, ...plainMail("会议安排已发布", "李龚：\n请看您的日程。"), eventId: "e", name: "李龚" },
 })
 const put = (...keys: string[]): Promise<number> =>
   enqueue(

@@ -18,7 +18,8 @@ test.runIf(mayServeOutside)(title, async () => {
   await client.connect()
   await client.query(
     `INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload)
-     SELECT n, 'test', n, '{"to": "a@example.cn", "subject": "s", "text": "t", "eventId": "", "name": "n"}'
+     SELECT n, 'test', n, '{"to": "a@example.cn", "subject": "s", "text": "t", "eventId": "", "name": "n",
+       "content": {"locale": "en", "title": "s", "body": "t"}}'
      FROM generate_series(1, ${MAILS}) n`,
   )
   const mail = await startMailServer()
