@@ -4,7 +4,7 @@ import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { conference } from "./conference"
 
-freshDatabase()
+freshDatabase({ forEachTest: true })
 
 test("a reply of Online is a yes of somebody who attends online, also in a second file", async () => {
   const { eventId, addPeople, table } = await conference()
