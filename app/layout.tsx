@@ -7,7 +7,6 @@ import { getLocale, getMessages, getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { EarlyPresses } from "@/components/ui/early-presses"
 import { FormGuard } from "@/components/ui/form-guard"
-import { Toasts } from "@/components/ui/toasts"
 import { KeptTyping } from "@/components/ui/upgrade/kept-typing"
 import { buildId } from "@/lib/platform/build-id"
 
@@ -27,10 +26,8 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
         <FormGuard />
         <EarlyPresses />
         <NextIntlClientProvider messages={{ shell }}>
-          <Toasts>
-            {children}
-            <KeptTyping build={buildId()} />
-          </Toasts>
+          {children}
+          <KeptTyping build={buildId()} />
         </NextIntlClientProvider>
       </body>
     </html>

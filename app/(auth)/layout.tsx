@@ -3,6 +3,7 @@ import { NextIntlClientProvider } from "next-intl"
 import { getMessages, getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { LanguageSwitch } from "@/components/shell/language-switch"
+import { ToastList } from "@/components/ui/toast-list"
 
 /** The layout of the pages for signing in. */
 export default async function DoorLayout({ children }: { children: ReactNode }) {
@@ -35,6 +36,7 @@ export default async function DoorLayout({ children }: { children: ReactNode }) 
           {children}
         </NextIntlClientProvider>
       </main>
+      <ToastList />
     </div>
   )
 }

@@ -5,6 +5,7 @@ import { AllWords } from "@/components/shell/all-words"
 import { FileProgress } from "@/components/shell/file-progress"
 import { EditingQuestion } from "@/components/ui/editing/question"
 import { ListExports } from "@/components/ui/list/export-button"
+import { ToastList } from "@/components/ui/toast-list"
 import { TypedWorkGuard } from "@/components/ui/typed-work-guard"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { REVISION_META } from "@/lib/kernel/editing"
@@ -25,6 +26,7 @@ export default async function OfficeLayout({ children }: { children: ReactNode }
       <ListExports allowed={mayTakeFiles(actor)}>{children}</ListExports>
       <FileProgress />
       <EditingQuestion />
+      <ToastList />
     </AllWords>
   )
 }
