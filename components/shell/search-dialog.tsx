@@ -3,10 +3,9 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useId, useState } from "react"
+import { Combobox, type Option } from "@/components/ui/combobox"
 import { Dialog } from "@/components/ui/dialog"
 import { inputClass } from "@/components/ui/field"
-import { optionKeys } from "@/components/ui/option-keys"
-import { type Option, OptionList } from "@/components/ui/option-list"
 import { useAnswer } from "@/components/ui/use-answer"
 
 /** A search result, formatted by the server, with its link. */
@@ -19,7 +18,6 @@ export function SearchDialog({ eventId, onClose }: { eventId: string | null; onC
   const router = useRouter()
   const id = useId()
   const [typed, setTyped] = useState("")
-  const [at, setAt] = useState(0)
   const query = typed.trim()
   const words = new URLSearchParams({ q: query, ...(eventId ? { event: eventId } : {}) })
   const address = query === "" ? null : `/api/search?${words}`
@@ -36,31 +34,20 @@ export function SearchDialog({ eventId, onClose }: { eventId: string | null; onC
       <label htmlFor={id} className="sr-only">
         {t("find.title")}
       </label>
-      <input
+      <Combobox
         autoFocus
         id={id}
         type="search"
-        role="combobox"
         data-searches
-        autoComplete="off"
-        aria-expanded={found.length > 0}
-        aria-controls={`${id}-list`}
-        aria-activedescendant={found[at] ? `${id}-${at}` : undefined}
         className={inputClass}
         placeholder={t("find.placeholder")}
         value={typed}
-        onChange={(event) => {
-          setTyped(event.target.value)
-          setAt(0)
-        }}
-        onKeyDown={optionKeys(found.length, setAt, () => go(found[at]), null)}
-      />
-      <OptionList
-        id={id}
-        label={t("find.title")}
-        open={found.length > 0 || isAnswered}
+        onType={setTyped}
+        listLabel={t("find.title")}
+        isInline
+        isOpen={found.length > 0 || isAnswered}
         options={found}
-        at={at}
+        highlightsFirst
         none={t(answer?.found === "failed" ? "find.failed" : "find.none")}
         onChoose={go}
       />

@@ -1,13 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react"
+import { type ReactNode, useEffect, useRef, useState } from "react"
 import { classNames } from "@/components/ui/class-names"
+import { Combobox } from "@/components/ui/combobox"
 import { Labelled } from "@/components/ui/field"
-import { OptionList } from "@/components/ui/option-list"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
-import { useFloatingList } from "./use-floating-list"
-import { type Offer, type OfferInput, useOffer } from "./use-offer"
+import { type OfferInput, useOffer } from "./use-offer"
 
 /** A candidate, or an id that is looked up in `from`. An empty one is no choice. */
 type Choice = Candidate | string | null | undefined
@@ -93,27 +92,28 @@ export function Picker(props: PickerProps) {
     return () => form?.removeEventListener("reset", reset)
   }, [])
   const newNames = chosen.filter(isNew).map((choice) => choice.name)
+  const options = offer.offered.map((choice) => ({
+    choice,
+    key: keyOf(choice),
+    text: isNew(choice) ? t(props.outsider ? "asOutsider" : "asNew", { name: choice.name }) : choice.name,
+    aside: [asideOf(choice), choice.near && t("near")].filter(Boolean).join(" · "),
+  }))
   return (
     <Labelled given={{ name: name?.replace("[]", ""), required }} {...{ label, hideLabel, hint, className }}>
       {({ className: _, ...control }) => (
-        <div
-          data-picker
-          className={classNames(
-            "flex min-h-9 items-center gap-1 rounded-md border bg-white p-0.5",
-            control["aria-invalid"] ? "border-seal" : "border-line",
-            many && "flex-wrap",
-          )}
-        >
-          <Tags
-            id={`${control.id}-chosen`}
-            chosen={chosen}
-            marksNew={!props.outsider}
-            showsNamesOnly={props.showsNamesOnly}
-            onRemove={remove}
-          />
-          <input
+        <div data-picker>
+          <Combobox
             {...control}
-            {...offer.handlers}
+            {...offer.field}
+            listLabel={label}
+            options={options}
+            none={t(offer.state)}
+            onChoose={(option) => offer.choose(option?.choice)}
+            frameClassName={classNames(
+              "flex min-h-9 items-center gap-1 rounded-md border bg-white p-0.5",
+              control["aria-invalid"] ? "border-seal" : "border-line",
+              many && "flex-wrap",
+            )}
             onInvalid={(event) => {
               // The browser's bubble would cover the offer to make a new record.
               if (newName === undefined || offer.query === "") return
@@ -121,17 +121,10 @@ export function Picker(props: PickerProps) {
               event.currentTarget.focus()
             }}
             ref={field}
-            role="combobox"
-            autoComplete="off"
-            // biome-ignore lint/a11y/noAutofocus: only for a page that is opened to name somebody
             autoFocus={props.autoFocus}
             data-searches={props.searches || undefined}
             aria-label={props["aria-label"]}
             aria-required={required}
-            aria-autocomplete="list"
-            aria-expanded={offer.isOpen}
-            aria-controls={offer.isOpen ? `${control.id}-list` : undefined}
-            aria-activedescendant={offer.offered[offer.at] ? `${control.id}-${offer.at}` : undefined}
             aria-describedby={
               classNames(chosen.length > 0 && `${control.id}-chosen`, control["aria-describedby"]) || undefined
             }
@@ -140,41 +133,21 @@ export function Picker(props: PickerProps) {
               many ? "w-32" : "w-8 min-w-8",
             )}
             placeholder={chosen.length === 0 ? props.empty || t("placeholder") : undefined}
-          />
-          {offer.isOpen ? <Offered id={control.id} outsider={props.outsider} {...{ label, field, offer }} /> : null}
+          >
+            <Tags
+              id={`${control.id}-chosen`}
+              chosen={chosen}
+              marksNew={!props.outsider}
+              showsNamesOnly={props.showsNamesOnly}
+              onRemove={remove}
+            />
+          </Combobox>
           <Sent name={name} values={[...chosen.map(({ id }) => id), ...(newName === name ? newNames : [])]} />
           {newName === name ? null : <Sent name={newName} values={newNames} />}
           {newFlag && own?.some(isNew) ? <input type="checkbox" name={newFlag} hidden checked readOnly /> : null}
         </div>
       )}
     </Labelled>
-  )
-}
-
-type OfferedProps = Pick<PickerProps, "label" | "outsider"> & {
-  id: string
-  field: RefObject<HTMLInputElement | null>
-  offer: Offer
-}
-
-function Offered({ id, label, outsider, field, offer: { offered, at, state, choose } }: OfferedProps) {
-  const t = useTranslations("directory.picker")
-  const list = useFloatingList(field, at)
-  const options = offered.map((choice) => ({
-    choice,
-    key: keyOf(choice),
-    text: isNew(choice) ? t(outsider ? "asOutsider" : "asNew", { name: choice.name }) : choice.name,
-    aside: [asideOf(choice), choice.near && t("near")].filter(Boolean).join(" · "),
-  }))
-  return (
-    <OptionList
-      {...{ id, label, options, at }}
-      ref={list}
-      open
-      none={t(state)}
-      onChoose={({ choice }) => choose(choice)}
-      className="fixed z-50 shadow-float"
-    />
   )
 }
 

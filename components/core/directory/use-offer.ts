@@ -1,7 +1,7 @@
 "use client"
 
-import { type ChangeEvent, type InputHTMLAttributes, type KeyboardEvent, useState } from "react"
-import { optionKeys } from "@/components/ui/option-keys"
+import { type KeyboardEvent, useState } from "react"
+import type { ComboboxProps, Option } from "@/components/ui/combobox"
 import { type Candidate, hasName, isFirstMeant, onlyNamed } from "@/lib/core/names/rules/candidates"
 import { type CandidateSource, useCandidates } from "./use-candidates"
 
@@ -18,27 +18,24 @@ export type OfferInput = {
   onChoose: (choice: Candidate, typed: string) => void
 }
 
-export type Offer = {
+type Offer = {
   query: string
-  isOpen: boolean
   offered: readonly Candidate[]
-  /** The option that Enter takes, or -1. */
-  at: number
   /** Why nothing is offered. */
   state: "asking" | "failed" | "none"
   choose: (choice: Candidate | undefined) => void
-  handlers: InputHTMLAttributes<HTMLInputElement>
+  /** The props of the `Combobox`. */
+  field: Omit<ComboboxProps<Option>, "listLabel" | "options" | "onChoose">
 }
 
 /** So many are offered at once; typing more finds the others. */
 const SHOWN = 50
 
-/** What is typed into a picker, what it offers for that, and its keys. */
+/** What is typed into a picker, and what it offers for that. */
 export function useOffer({ from, except, offersNew, takesTyped, takesNew, pasted, onChoose }: OfferInput): Offer {
   const [typed, setTyped] = useState("")
   const [isWanted, setWanted] = useState(false)
-  /** Null until an arrow is pressed. */
-  const [moved, setMoved] = useState<number | null>(null)
+  const [isOpenedByArrow, setOpenedByArrow] = useState(false)
   const query = typed.trim()
   const answer = useCandidates(isWanted ? from : [], query)
   const isAnswered = isWanted && typeof answer !== "string"
@@ -49,36 +46,30 @@ export function useOffer({ from, except, offersNew, takesTyped, takesNew, pasted
   const offered = isNew ? [...listed, { id: "", name: query }] : listed
   const isOpen = isWanted && (query !== "" || offered.length > 0)
   const isOnlyNew = takesNew === true && isNew && listed.length === 0
-  const at = moved ?? (isOnlyNew || (query !== "" && isFirstMeant(listed)) ? 0 : -1)
+  const highlightsFirst = isOpenedByArrow || isOnlyNew || (query !== "" && isFirstMeant(listed))
   const show = (text: string, wanted: boolean): void => {
     setTyped(text)
     setWanted(wanted)
-    setMoved(null)
+    setOpenedByArrow(false)
   }
   const choose = (choice: Candidate | undefined): void => {
     if (!choice) return
     onChoose(choice, query)
     show("", false)
   }
-  const keys = optionKeys(
-    offered.length,
-    (next) => setMoved(offered.length > 0 ? next(at) : null),
-    () => choose(offered[at]),
-    () => show("", false),
-  )
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing) return
-    if (isOpen) keys(event)
-    else if (event.key === "ArrowDown") {
-      event.preventDefault()
-      setWanted(true)
-      setMoved(0)
-    }
-    if (event.defaultPrevented) event.stopPropagation()
+    if (event.key !== "ArrowDown") return
+    event.preventDefault()
+    event.stopPropagation()
+    setWanted(true)
+    setOpenedByArrow(true)
   }
-  const handlers = {
+  const field = {
     value: typed,
-    onChange: ({ target }: ChangeEvent<HTMLInputElement>) => show(target.value, true),
+    isOpen,
+    highlightsFirst,
+    onType: (text: string) => show(text, true),
+    onEscape: () => show("", false),
     onFocus: () => setWanted(query !== ""),
     onClick: () => setWanted(true),
     onBlur: () => {
@@ -88,5 +79,5 @@ export function useOffer({ from, except, offersNew, takesTyped, takesNew, pasted
     },
     onKeyDown,
   }
-  return { query, isOpen, offered, at, state: typeof answer === "string" ? answer : "none", choose, handlers }
+  return { query, offered, state: typeof answer === "string" ? answer : "none", choose, field }
 }

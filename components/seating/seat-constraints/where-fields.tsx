@@ -1,9 +1,9 @@
 "use client"
 
-import { useState } from "react"
+import { type ReactElement, useId, useState } from "react"
 import { Button } from "@/components/ui/button"
-import { SelectField } from "@/components/ui/field"
-import { PickBox } from "@/components/ui/pick-box"
+import { Combobox } from "@/components/ui/combobox"
+import { inputClass, SelectField } from "@/components/ui/field"
 import { findSeats } from "@/lib/core/venues/rules/find-seats"
 import type { Where } from "@/lib/seating/schema/constraint"
 import type { ConstraintsDto } from "@/lib/seating/schema/constraints-page"
@@ -37,19 +37,83 @@ export function WhereFields({ plan, value, onChange }: Props) {
           onChange={(tables) => onChange({ ...value, tables })}
         />
       ) : null}
-      <PickBox
-        label={t("form.seats")}
-        placeholder={t("form.seatsPlaceholder")}
-        chosen={value.seats.map((id) => ({ id, text: words.seat(id) }))}
-        none={t("form.none")}
-        takeOut={(what) => t("form.takeOut", { what })}
-        find={(query) =>
-          findSeats(plan.seats, query, SHOWN).map((seat) => ({ id: seat.id, text: words.seat(seat.id), aside: "" }))
-        }
-        onAdd={(id) => onChange({ ...value, seats: [...value.seats, id] })}
-        onRemove={(id) => onChange({ ...value, seats: value.seats.filter((seat) => seat !== id) })}
-      />
+      <SeatField {...{ plan, value, onChange }} />
     </fieldset>
+  )
+}
+
+/** Single seats, found by row and number. */
+function SeatField({ plan, value, onChange }: Props): ReactElement {
+  const words = useConstraintWords(plan)
+  const { t } = words
+  const id = useId()
+  const [typed, setTyped] = useState("")
+  const query = typed.trim()
+  const found = query === "" ? [] : findSeats(plan.seats, query, SHOWN).filter((seat) => !value.seats.includes(seat.id))
+  return (
+    <div>
+      <label htmlFor={id} className="mb-1 block text-[14px] text-ink-2">
+        {t("form.seats")}
+      </label>
+      <Tags
+        plan={plan}
+        chosen={value.seats}
+        text={(seat) => words.seat(seat)}
+        onChange={(seats) => onChange({ ...value, seats })}
+      />
+      <Combobox
+        id={id}
+        className={inputClass}
+        placeholder={t("form.seatsPlaceholder")}
+        value={typed}
+        onType={setTyped}
+        onEscape={() => setTyped("")}
+        listLabel={t("form.seats")}
+        isInline
+        isOpen={query !== ""}
+        options={found.map((seat) => ({ key: seat.id, text: words.seat(seat.id), aside: "" }))}
+        highlightsFirst
+        none={t("form.none")}
+        onChoose={(option) => {
+          if (!option) return
+          onChange({ ...value, seats: [...value.seats, option.key] })
+          setTyped("")
+        }}
+      />
+    </div>
+  )
+}
+
+type TagsProps<T> = {
+  plan: ConstraintsDto
+  chosen: readonly T[]
+  text: (item: T) => string
+  onChange: (rest: T[]) => void
+}
+
+/** The chosen rows or seats, each with a button that removes it. */
+function Tags<T>({ plan, chosen, text, onChange }: TagsProps<T>): ReactElement | null {
+  const { t } = useConstraintWords(plan)
+  if (chosen.length === 0) return null
+  return (
+    <ul className="m-0 mb-1.5 flex list-none flex-wrap gap-1.5 p-0">
+      {chosen.map((item) => (
+        <li
+          key={JSON.stringify(item)}
+          className="inline-flex items-center rounded-sm border border-line bg-paper-2 text-[14px]"
+        >
+          <span className="pl-2">{text(item)}</span>
+          <button
+            type="button"
+            aria-label={t("form.takeOut", { what: text(item) })}
+            className="h-7 w-7 border-0 bg-transparent text-ink-2 hover:text-seal"
+            onClick={() => onChange(chosen.filter((other) => other !== item))}
+          >
+            ×
+          </button>
+        </li>
+      ))}
+    </ul>
   )
 }
 
@@ -78,26 +142,12 @@ function RowFields({ plan, areas, value, onChange }: Props & { areas: readonly (
   return (
     <fieldset className="m-0 min-w-0 border-0 p-0">
       <legend className="mb-1 text-[14px] text-ink-2">{t("form.rows")}</legend>
-      {value.rows.length > 0 ? (
-        <ul className="m-0 mb-1.5 flex list-none flex-wrap gap-1.5 p-0">
-          {value.rows.map((row) => {
-            const text = words.where({ areas: [], rows: [row], seats: [], tables: [] })
-            return (
-              <li key={text} className="inline-flex items-center rounded-sm border border-line bg-paper-2 text-[14px]">
-                <span className="pl-2">{text}</span>
-                <button
-                  type="button"
-                  aria-label={t("form.takeOut", { what: text })}
-                  className="h-7 w-7 border-0 bg-transparent text-ink-2 hover:text-seal"
-                  onClick={() => onChange({ ...value, rows: value.rows.filter((other) => other !== row) })}
-                >
-                  ×
-                </button>
-              </li>
-            )
-          })}
-        </ul>
-      ) : null}
+      <Tags
+        plan={plan}
+        chosen={value.rows}
+        text={(row) => words.where({ areas: [], rows: [row], seats: [], tables: [] })}
+        onChange={(rest) => onChange({ ...value, rows: rest })}
+      />
       <div className="flex flex-wrap items-end gap-2">
         <SelectField
           className="w-32"

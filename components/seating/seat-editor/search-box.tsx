@@ -1,9 +1,8 @@
 "use client"
 
 import { type Ref, useId, useState } from "react"
+import { Combobox } from "@/components/ui/combobox"
 import { inputClass } from "@/components/ui/field"
-import { optionKeys } from "@/components/ui/option-keys"
-import { OptionList } from "@/components/ui/option-list"
 import { matchesKey } from "@/lib/core/names/rules/search"
 import { findSeats } from "@/lib/core/venues/rules/find-seats"
 import type { Seat } from "@/lib/core/venues/schema"
@@ -37,7 +36,6 @@ export function SearchBox({
   const { t } = words
   const id = useId()
   const [query, setQuery] = useState("")
-  const [at, setAt] = useState(0)
   const [open, setOpen] = useState(false)
   const wanted = query.trim()
   const of = (hits: readonly SeatingPerson[]): Hit[] =>
@@ -62,54 +60,36 @@ export function SearchBox({
     )
     return [...of(named), ...placed, ...of(belong)].slice(0, SHOWN)
   }
-  const found = open ? hits() : []
   const choose = (hit: Hit | undefined) => {
     if (!hit) return
     setOpen(false)
     setQuery(hit.text)
     hit.go()
   }
-  const onKeyDown = optionKeys(
-    found.length,
-    setAt,
-    () => choose(found[at]),
-    () => setOpen(false),
-  )
-  const shown = open && wanted !== ""
   return (
-    <div className="relative w-full">
+    <div className="w-full">
       <label htmlFor={id} className="sr-only">
         {t("search.label")}
       </label>
-      <input
+      <Combobox
         ref={ref}
         id={id}
-        role="combobox"
-        autoComplete="off"
-        aria-expanded={shown}
-        aria-controls={`${id}-list`}
-        aria-activedescendant={shown && found[at] ? `${id}-${at}` : undefined}
         className={inputClass}
         placeholder={t("search.placeholder", { assembly: words.assembly })}
         value={query}
-        onChange={(event) => {
-          setQuery(event.target.value)
-          setAt(0)
+        onType={(text) => {
+          setQuery(text)
           setOpen(true)
         }}
         onFocus={() => setOpen(true)}
         onBlur={() => setOpen(false)}
-        onKeyDown={onKeyDown}
-      />
-      <OptionList
-        id={id}
-        label={t("search.label")}
-        open={shown}
-        options={found}
-        at={at}
+        onEscape={() => setOpen(false)}
+        listLabel={t("search.label")}
+        isOpen={open && wanted !== ""}
+        options={open ? hits() : []}
+        highlightsFirst
         none={t("search.none")}
         onChoose={choose}
-        className="absolute z-30 w-full shadow-float"
       />
     </div>
   )

@@ -39,6 +39,13 @@ test("text typed before the page's scripts have arrived stays when the form chan
   expect(await title.inputValue()).toBe("防汛工作专题会议")
 })
 
+test("a name typed into a picker before the page's scripts have arrived is looked up", async () => {
+  const page = await signedIn("zuzhi")
+  const field = page.getByRole("combobox", { name: "人员" })
+  await beforeScripts(page, `/events/${await sample.eventId()}/change`, () => field.fill("崔毅"))
+  await page.getByRole("option", { name: /^崔毅/ }).waitFor()
+})
+
 test("a start that is typed before the page's scripts have arrived keeps the length too", async () => {
   const page = await signedIn("zuzhi")
   await beforeScripts(page, "/meetings/new", () => page.getByLabel("开始时间").first().fill("15:00"))

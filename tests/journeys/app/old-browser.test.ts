@@ -163,6 +163,18 @@ test("the list of people is searched", async () => {
   await fitsWidth(page)
 })
 
+test("a picker's list stands under its field, and Enter chooses from it", async () => {
+  const page = await signedIn("zuzhi", `/events/${await sample.eventId()}/change`, SIZE)
+  await typeInto(page, "[data-picker] [role=combobox]", "崔毅")
+  await page.waitForFunction(() => {
+    const field = document.querySelector("[data-picker]")?.getBoundingClientRect()
+    const option = document.querySelector("[role=option][aria-selected=true]")?.getBoundingClientRect()
+    return field && option && Math.abs(option.top - field.bottom) < 10 && Math.abs(option.left - field.left) < 10
+  })
+  await page.keyboard.press("Enter")
+  await page.waitForURL(/who=/)
+})
+
 test("the seats of a meeting are drawn", async () => {
   const eventId = await sample.eventId()
   const meetingId = await sample.meetingId(eventId, "4")

@@ -24,11 +24,10 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     use: "checkFields(), or requestSubmit(), which an invalid field stops",
   },
   {
-    copy: /role="combobox"/,
-    // The others search: the whole office, the seats of a requirement, and the hall of the seat editor.
-    within: /^(app|components)\/(?!shell\/search-dialog|ui\/pick-box|seating\/seat-editor\/search-box)/,
-    home: "components/core/directory/picker.tsx",
-    use: "Picker, for people and units",
+    copy: /role(?:=|: )"combobox"|@base-ui\/react\/(?:autocomplete|combobox)/,
+    within: /^(app|components)\//,
+    home: "components/ui/combobox.tsx",
+    use: "Picker for people and units, Combobox for anything else",
   },
   { copy: /\.join\("、"\)/, home: "lib/kernel/listed.ts", use: "listed() for readers, enumerated() for data" },
   { copy: /\.join\("[；，：]"\)/, home: "lib/kernel/listed.ts", use: "clauses(), phrases() or colonOf()" },

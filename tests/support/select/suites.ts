@@ -54,6 +54,7 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/app/early-presses",
       "journeys/app/keyboard",
       "journeys/app/link-forms",
+      "journeys/app/pickers",
       "journeys/app/shared-pieces",
       "journeys/app/two-clerks",
       "journeys/cli/launch",
