@@ -70,6 +70,26 @@ test("each file that may read the audit log still does", () => {
   expect(readingAuditLog(house)).toEqual(expect.arrayContaining(Object.keys(AUDIT_READERS)))
 })
 
+test("only upgrades and repairs speak of earlier releases", () => {
+  const upgrades = /upgrade|repair-times|^lib\/platform\/(?:conversions\/|migrate\.ts)|^lib\/cli\/backup-load\.ts/
+  const speaking = house.filter(({ source }) =>
+    /(?:earl(?:y|ier)|older) releases?\b|releases? (?:up to |before )?0\.\d/i.test(source),
+  )
+  expect(speaking.length).toBeGreaterThan(0)
+  expect(speaking.map(({ file }) => file).filter((file) => !upgrades.test(file))).toEqual([])
+})
+
+test("no page without a list of toasts shows one", () => {
+  const byFile = new Map(house.map((module) => [module.file, module]))
+  const reached = new Set(
+    house.map(({ file }) => file).filter((file) => /^app\/(?!\(office\)|\(auth\)|api\/|layout)/.test(file)),
+  )
+  for (const file of reached)
+    for (const { target, ours, typeOnly } of byFile.get(file)?.imports ?? []) if (ours && !typeOnly) reached.add(target)
+  expect(reached.size).toBeGreaterThan(100)
+  expect([...reached].filter((file) => /useToast\(/.test(byFile.get(file)?.source ?? ""))).toEqual([])
+})
+
 describe("each law notices an offender, and lets the honest one pass", () => {
   type Files = Record<string, string>
   const cases: [law: string, offender: Files, honest: Files][] = [

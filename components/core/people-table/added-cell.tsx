@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { type ReactElement, type ReactNode, useRef, useState } from "react"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
+import { isComposing } from "@/components/ui/is-composing"
 import type { RosterRow } from "@/lib/core/people/schema"
 import type { AddedCell, AddedColumn } from "@/lib/core/people/schema/columns"
 import { AddedControl } from "./added-control"
@@ -47,7 +48,7 @@ export function AddedEditor({ row, column, onDone }: Props): ReactElement {
         event.stopPropagation()
         byKeys.current = true
         if (event.key === "Escape") end(before, "stay")
-        if (event.key !== "Enter" || event.nativeEvent.isComposing) return
+        if (event.key !== "Enter" || isComposing(event)) return
         event.preventDefault()
         end(values, "down")
       }}

@@ -2,6 +2,7 @@
 
 import { type ReactElement, useEffect, useRef } from "react"
 import { Button } from "@/components/ui/button"
+import { isComposing } from "@/components/ui/is-composing"
 import { Menu, type MenuEntry } from "@/components/ui/menu"
 import { useToast } from "@/components/ui/toasts"
 import { blockId, isTable } from "@/lib/core/venues/rules/floor-plan/objects"
@@ -44,8 +45,10 @@ function InstantField({ label, value, maxLength, width, onSave }: FieldProps): R
         typed.current = target.value
       }}
       onBlur={() => save.current()}
-      onKeyDown={({ key, currentTarget, nativeEvent }) => {
-        if (key === "Enter" && !nativeEvent.isComposing) save.current()
+      onKeyDown={(event) => {
+        const { key, currentTarget } = event
+        if (isComposing(event)) return
+        if (key === "Enter") save.current()
         if (key !== "Escape") return
         typed.current = null
         currentTarget.value = value

@@ -8,6 +8,7 @@ import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { inputClass } from "@/components/ui/field"
+import { isComposing } from "@/components/ui/is-composing"
 import { DAY } from "@/lib/kernel/day-minutes"
 import type { ItemRole } from "@/lib/workflows/placeholders/rules/paste/agenda-clauses"
 import { LONGEST_AGENDA_ITEM } from "@/lib/workflows/small-meetings/schema"
@@ -128,7 +129,7 @@ export function AgendaGrid({
             onChange({ ...row, [column]: column === "title" ? value : toMinutes(value) })
           }
           onKeyDown={(event) => {
-            if (event.nativeEvent.isComposing || (event.key !== "Enter" && event.key !== "Escape")) return
+            if (isComposing(event) || (event.key !== "Enter" && event.key !== "Escape")) return
             event.preventDefault()
             close(event.key === "Enter" ? 1 : 0)
           }}

@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { type KeyboardEvent, memo, useRef, useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
 import { Button } from "@/components/ui/button"
+import { isComposing } from "@/components/ui/is-composing"
 import { useAction } from "@/components/ui/use-action"
 import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import type { UnitProposal } from "@/lib/deputies/suggestions/queries/proposed-units"
@@ -81,8 +82,8 @@ export const RowUnits = memo(function RowUnits({ row, known, onState, onNewUnit 
   }
   // A picker keeps the Enter with which it chooses, so this one was pressed in an empty field.
   const goOn = (event: KeyboardEvent): void => {
-    const { key, target, shiftKey, nativeEvent } = event
-    if (nativeEvent.isComposing || !(target instanceof HTMLInputElement) || target.value !== "") return
+    const { key, target, shiftKey } = event
+    if (isComposing(event) || !(target instanceof HTMLInputElement) || target.value !== "") return
     const isLead = target === box.current?.querySelector("[role=combobox]")
     const numbered = isLead ? offers[Number(key) - 1] : undefined
     if (numbered) {
