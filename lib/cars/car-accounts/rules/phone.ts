@@ -161,7 +161,9 @@ export type KnownTrips = Readonly<
 >
 
 export const isKnownTrips = (stored: unknown): stored is KnownTrips =>
-  typeof stored === "object" && stored !== null && Object.values(stored).every((trip) => typeof trip?.from === "number" && Array.isArray(trip.pickUps))
+  typeof stored === "object" &&
+  stored !== null &&
+  Object.values(stored).every((trip) => typeof trip?.from === "number" && Array.isArray(trip.pickUps))
 
 type TripNews = Readonly<{
   id: string

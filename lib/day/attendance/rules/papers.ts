@@ -235,7 +235,5 @@ export function reconciliationTables(roll: Roll, lines: readonly BookLine[], wor
 }
 
 /** The line beside that of those who counted. Only a session of the congress has a secretary-general for certain. */
-export const reportSigner = (
-  { assembly, quorum }: Pick<Roll, "assembly" | "quorum">,
-  t: RegisterWords["t"],
-): string => t(assembly === "congress" && quorum?.body !== "committee" ? "paper.signSecretary" : "paper.signChair")
+export const reportSigner = ({ assembly, quorum }: Pick<Roll, "assembly" | "quorum">, t: RegisterWords["t"]): string =>
+  t(assembly === "congress" && quorum?.body !== "committee" ? "paper.signSecretary" : "paper.signChair")

@@ -2,8 +2,8 @@ import { expect, it } from "vitest"
 import {
   calledAt,
   doorsPassedBy,
-  knownOf,
   isKnownTrips,
+  knownOf,
   newsSince,
   nextDoor,
   nextTrip,
