@@ -5,8 +5,8 @@ import { useEffect, useState } from "react"
 import { LanguageSwitch } from "@/components/shell/language-switch"
 import { Button } from "@/components/ui/button"
 import { EmptyState } from "@/components/ui/panel"
+import { isFromUpgrade } from "@/components/ui/upgrade/from-upgrade"
 import { holdTyped } from "@/components/ui/upgrade/keep-typed"
-import { isFromUpgrade } from "@/components/ui/upgrade/use-failure"
 
 /** Errors the user can do something about. The server sends only the digest of an error. */
 const KNOWN = ["record_newer", "record_damaged"] as const

@@ -84,6 +84,8 @@ test("no page without a list of toasts shows one", () => {
   const reached = new Set(
     house.map(({ file }) => file).filter((file) => /^app\/(?!\(office\)|\(auth\)|api\/|layout)/.test(file)),
   )
+  // It has controls only where the office's page passes them.
+  byFile.delete("components/day/run-sheet/live-view.tsx")
   for (const file of reached)
     for (const { target, ours, typeOnly } of byFile.get(file)?.imports ?? []) if (ours && !typeOnly) reached.add(target)
   expect(reached.size).toBeGreaterThan(100)

@@ -5,7 +5,8 @@ import { useRef, useState, useSyncExternalStore } from "react"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { useRefusalWords } from "../refusal-words"
 import { useToast } from "../toasts"
-import { isFromUpgrade, useFailure } from "../upgrade/use-failure"
+import { isFromUpgrade } from "../upgrade/from-upgrade"
+import { useFailure } from "../upgrade/use-failure"
 import { makeSaveQueue, type SaveOptions, type SaveQueue, type Sent } from "./save-queue"
 
 type QueueOptions<Step, Answer> = Omit<SaveOptions<Step, Answer>, "save"> & {

@@ -1,13 +1,9 @@
 "use client"
 
-import { unstable_isUnrecognizedActionError } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useToast } from "../toasts"
+import { isFromUpgrade } from "./from-upgrade"
 import { holdTyped } from "./keep-typed"
-
-/** True for what goes wrong because the server was upgraded under an open page: its actions and its scripts are gone. */
-export const isFromUpgrade = (error: unknown): boolean =>
-  unstable_isUnrecognizedActionError(error) || (error instanceof Error && error.name === "ChunkLoadError")
 
 /** Says why a server action gave no answer: a fault of the server, the network, or an upgrade, after which it offers to reload. */
 export function useFailure(): (error: unknown, offer?: Parameters<ReturnType<typeof useToast>>[2]) => void {
