@@ -40,10 +40,12 @@ export async function loadShownMessages(tx: Tx, where: Prisma.OutboxMessageWhere
       orderBy: { number: "asc" },
     })
   ).map((row) => {
-    const { subject, text, short, calendar, pageOf = "", name: to } = mailPayload.parse(row.payload)
+    const mail = mailPayload.parse(row.payload)
+    const { subject, text, short, calendar, pageOf = "", name: to } = mail
     const shortShown = short?.replaceAll(ownPageMark(pageOf), address ?? "") ?? ""
     return {
       ...row,
+      mail,
       channel: z.enum(SENDING_CHANNELS).parse(row.channel),
       name: to,
       pageOf,

@@ -1,7 +1,7 @@
 import { openChannels } from "@/lib/core/channels/queries"
 import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { loadShownMessages } from "@/lib/core/notices/queries/deliveries"
-import { type MailPayload, mailPayload } from "@/lib/core/notices/schema"
+import type { MailPayload } from "@/lib/core/notices/schema"
 import type { MessageKeys } from "@/lib/core/notices/store/written-keys"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -45,7 +45,7 @@ export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now:
   const all: Omit<Text, "count">[] = [
     ...rows.filter(isWanted).map((row) => ({
       ...pick(row, ["name", "channel", "subject", "text", "hasEntry"]),
-      payload: row.channel === "mail" ? mailPayload.parse(row.payload) : undefined,
+      payload: row.channel === "mail" ? row.mail : undefined,
     })),
     ...(await loadLines(tx, wanted.slice(0, WORDED_BY_HAND), now)).map((line) => ({
       name: line.name,
