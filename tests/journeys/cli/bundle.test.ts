@@ -1,9 +1,10 @@
-import { execFileSync, spawn } from "node:child_process"
+import { execFileSync, spawn, spawnSync } from "node:child_process"
 import { createHash } from "node:crypto"
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, expect, test } from "vitest"
+import { encode } from "@/tests/support/encode"
 import { freePort } from "@/tests/support/free-port"
 
 const place = mkdtempSync(path.join(tmpdir(), "huiwu-bundle-"))
@@ -34,6 +35,16 @@ test("the bundle starts in an empty place with Node alone, and is small", async 
     HOME: place,
     HUIWU_DATA: path.join(place, "data"),
   } as unknown as NodeJS.ProcessEnv
+  // The detector of encodings is loaded by its name, which no bundler follows.
+  const schedule = path.join(place, "schedule.csv")
+  writeFileSync(schedule, encode("日期,时间,会议名称,地点\n2027-03-15,9:00-10:00,开班式,第一会议室", "gb18030"))
+  const checked = spawnSync(process.execPath, ["bin/huiwu.mjs", "conflicts", schedule], {
+    cwd: folder,
+    env,
+    encoding: "utf8",
+  })
+  expect(checked).toMatchObject({ status: 0, stderr: expect.stringContaining("GB18030") })
+
   const server = spawn(process.execPath, ["bin/huiwu.mjs", "start", "--port", port], { cwd: folder, env })
   const ended = new Promise<number | null>((resolve) => server.once("exit", resolve))
   let output = ""
