@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { openQuestions } from "@/lib/core/imports/schema/preview"
 import { db } from "@/lib/platform/db"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -32,7 +33,7 @@ test.each([
 ])("the column %s says who attends online", async (heading, ann, tom, asked) => {
   const { eventId, addPeople, preview } = await conference()
   const file = `Name,${heading}\nAnn Young,${ann}\nTom Reed,${tom}`
-  const { questions } = await preview(file)
+  const questions = openQuestions(await preview(file))
   expect(questions.map(({ code }) => code)).toEqual(asked)
   const answers = Object.fromEntries(questions.map(({ key }) => [key, "attendsOnline"]))
   accepted(await addPeople(file, answers))

@@ -30,6 +30,8 @@ test.each([
     const withCode = (code) => fileOf(heading, cell.replace("CODE", code))
     const stored = () => db().meeting.findFirstOrThrow({ where: { eventId } })
 
+    const [shown] = (await seenSchedule(actor, eventId, withCode("771204"))).rows
+    expect(shown.further.joinUrl).toEqual([expect.stringMatching(/86655443322 · .*771204/)])
     accepted(await takeSchedule(actor, eventId, withCode("771204")))
     const { imported, ...meeting } = await stored()
     expect(meeting).toMatchObject({ joinUrl: LINK, joinPasscode: "771204", [field]: rest })

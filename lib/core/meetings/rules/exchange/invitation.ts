@@ -29,10 +29,13 @@ export function splitInvitation(texts: Texts): Texts & { readonly joining?: Join
   }
 }
 
-/** What an import's preview shows of other joining details. Whoever may import a schedule may read them. */
+/** Joining details as an import's preview shows them. Whoever may import a schedule may read them. */
+export const joiningText = (details: SomeJoinDetails): string => Object.values(filledJoinDetails(details)).join(" · ")
+
 export function joiningChanges(before: SomeJoinDetails, after: SomeJoinDetails = before): FieldChange[] {
-  const text = (details: SomeJoinDetails): string => Object.values(filledJoinDetails(details)).join(" · ")
-  return hasSameJoinDetails(before, after) ? [] : [{ field: "joinUrl", from: text(before), to: text(after) }]
+  return hasSameJoinDetails(before, after)
+    ? []
+    : [{ field: "joinUrl", from: joiningText(before), to: joiningText(after) }]
 }
 
 /**

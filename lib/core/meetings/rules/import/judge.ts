@@ -24,7 +24,7 @@ import { planImport, type ScheduleImport } from "./plan-import"
 import type { Asks, ScheduleContext } from "./read-row"
 import { readSchedule } from "./read-schedule"
 import { askRepeatedTime } from "./repeated-time"
-import { keepUnreadJoining } from "./row-joining"
+import { keepUnreadJoining, showJoining } from "./row-joining"
 import type { ScheduleProblem } from "./schema"
 import { roomNames, type ScheduleSheets, scheduleSheets } from "./sheets"
 import { timetableOf } from "./timetable"
@@ -215,6 +215,10 @@ export function judgeSchedule(
     const named = own.flatMap(({ entry }) => roomIdsOf(entry)).flatMap((id) => titles.get(id) ?? [])
     if (named.length > 0) row.show("room", [...new Set(named)])
     row.show("title", [...new Set(own.map(({ entry }) => entry.title))])
+    showJoining(
+      row,
+      own.map(({ entry }) => entry),
+    )
     const changes = own.flatMap(({ action: done, changes: all, keeps }) =>
       done === "update" ? [...all.filter(({ field }) => field !== "people").map(changeOf), ...keeps.changes] : [],
     )

@@ -14,10 +14,10 @@ import { readsAsOnline } from "@/lib/kernel/joining/words"
 import { officeProfile } from "@/lib/kernel/office-profile"
 import { type Cell, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { joinUrlInput } from "../../schema/joining"
-import { splitInvitation } from "../exchange/invitation"
+import { joiningText, splitInvitation } from "../exchange/invitation"
 import { isOnline } from "../places"
 import type { ScheduleRow } from "./fields"
-import type { SheetRecord } from "./schema"
+import type { ScheduleEntry, SheetRecord } from "./schema"
 
 type Cells = SheetRecord["cells"]
 
@@ -46,6 +46,14 @@ export function keepUnreadJoining(row: ScheduleRow): void {
   const heading = row.source.columns.find(({ use }) => use === "joinUrl")?.heading ?? ""
   row.note("joinUrl", "joining_unread", "warning")
   row.kept = joinKept(row.kept, [{ heading, text: text.slice(0, KEPT_LIMITS.text) }])
+}
+
+/** Shows in the preview which joining details were read, and what is left of the remarks. */
+export function showJoining(row: ScheduleRow, entries: readonly ScheduleEntry[]): void {
+  const online = entries.filter(({ joining }) => joining)
+  if (online.length === 0) return
+  row.show("joinUrl", [...new Set(online.map(({ joining = {} }) => joiningText(joining)))])
+  if (row.values.note) row.show("note", [...new Set(online.map(({ note }) => note || "–"))])
 }
 
 function inOwnColumns(cells: Cells): Partial<JoinDetails> {

@@ -8,6 +8,7 @@ import { isHonorific, isTitle } from "@/lib/core/names/rules/latin-names"
 import { readsAsOnline } from "@/lib/kernel/joining/words"
 import { clauses } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import { FIELDS, type FieldName, GROUP_ROLES } from "../../schema/fields"
 import { readDiet, readEmail, readExecutiveGroup, readNeed, readPresidiumDuty, readRank } from "./cells"
 import {
@@ -225,7 +226,12 @@ export const PEOPLE_COLUMNS = {
   honorific: { headings: "尊称|Honorific|Courtesy title", kind: honorific },
   attendsOnline: {
     headings: "线上参会|是否线上参会|参会方式|参加方式|参会形式|Attends online|Attending online",
-    kind: { ...tick("needed", readsAsOnline), betrays: (cell: string) => readsAsOnline(cell) !== undefined },
+    kind: {
+      ...tick("needed", readsAsOnline),
+      betrays: (cell: string) => readsAsOnline(cell) !== undefined,
+      // 参会方式 may as well hold 出席 and 列席. A single sign is asked about.
+      fits: (cell: string) => cell.length === 1 || (readsAsOnline(cell) ?? yesOrNo(cell, "needed")) !== null,
+    },
   },
   diet: {
     headings:
