@@ -6,6 +6,7 @@ import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { TextField } from "@/components/ui/field"
 import {
+  canJoinOnline,
   editJoinDetails,
   filledJoinDetails,
   hasJoinDetails,
@@ -68,7 +69,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     const invitation = text.length > LONGEST_INVITATION ? "tooLong" : readInvitation(text, officeProfile().country)
     const isPlain = !/\s/.test(event.clipboardData.getData("text").trim())
     // A part of a link, or one that is known not to open a meeting, is pasted as it is.
-    if (isPlain && (invitation === "tooLong" || !invitation.details.joinUrl)) {
+    if (isPlain && (invitation === "tooLong" || !canJoinOnline(invitation.details))) {
       setPasted(null)
       return
     }
@@ -84,7 +85,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
   const findError = (): string | undefined => {
     if (pasted === "tooLong") return t("tooLong", { most: LONGEST_INVITATION })
     if (classifyLink(details.joinUrl) === "other") return t("notForJoining")
-    if (read && !read.details.joinUrl && choices.length === 0 && !details.joinUrl) return t("noLink")
+    if (read && !canJoinOnline(read.details) && choices.length === 0 && !details.joinUrl) return t("noLink")
     return isRefused ? t("badLink", { most: JOIN_LIMITS.joinUrl }) : undefined
   }
   const bind = (field: JoinField) => ({
@@ -100,7 +101,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       <TextField
         {...bind("joinUrl")}
         className="sm:col-span-2"
-        hint={hint ?? t("hint")}
+        hint={hint ?? t(details.joinNumber && !details.joinUrl ? "onlyNumber" : "hint")}
         inputMode="url"
         error={findError()}
         onPaste={takeInvitation}
