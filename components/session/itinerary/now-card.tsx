@@ -87,7 +87,7 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, agenda = [], ...
   const seated = timeLabel(new Date(from.getTime() - arriveEarlyMinutes * 60_000), zone, words.locale)
   const floor = isFloorNumber(entry.floor) ? t("floor", { floor: entry.floor }) : entry.floor
   const door = view?.way.door ? doorWords(t, view.way.door) : ""
-  const asksNoEntry = isOn || entry.remote || arriveEarlyMinutes === 0 || namesArrival(entry.note)
+  const asksNoEntry = isOn || entry.remote || entry.roomOnly || arriveEarlyMinutes === 0 || namesArrival(entry.note)
   const arrive = asksNoEntry ? "" : t("arrive", { time: seated })
   const isLaterDay = dayOf(from, zone) > dayOf(now, zone)
   const notes = [eventTitle, arrive, entry.address, entry.dress, entry.note].filter(Boolean)

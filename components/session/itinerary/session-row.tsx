@@ -4,7 +4,7 @@ import { isFloorNumber, namesFloor } from "@/lib/core/venues/rules/floor"
 import { listed } from "@/lib/kernel/listed"
 import { spanLabel, timeLabel } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
-import { placeWords } from "@/lib/session/itineraries/rules/online"
+import { markRoomOnly, placeWords } from "@/lib/session/itineraries/rules/online"
 import { phaseOfEntry } from "@/lib/session/itineraries/rules/own-days"
 import { JoinCodes } from "./join-codes"
 import { JoinLink } from "./join-link"
@@ -59,7 +59,9 @@ function Session({ span, ...meeting }: RowContext & { entry: Entry; span?: strin
   const place = [
     eventTitle,
     span,
-    entry.venue === mainVenue && !entry.remote ? entry.room : placeWords(entry, words.changes),
+    entry.venue === mainVenue && !entry.remote
+      ? markRoomOnly(entry, entry.room, words.changes)
+      : placeWords(entry, words.changes),
     !namesFloor(entry.room, entry.floor) &&
       (isFloorNumber(entry.floor) ? t("floor", { floor: entry.floor }) : entry.floor),
     details?.track,

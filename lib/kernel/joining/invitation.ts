@@ -1,8 +1,9 @@
 import { phrases } from "../listed"
 import { type Code, chooseCodes, digitsOf, findCodes, splitPhrases } from "./codes"
-import { JOIN_LIMITS, type JoinDetails } from "./details"
+import { canJoinOnline, JOIN_LIMITS, type JoinDetails, type SomeJoinDetails } from "./details"
 import { findJottedPasscode } from "./jotted"
 import { chooseJoinLinks, classifyLink, findLinks } from "./links"
+import { VIDEO_SERVICES } from "./words"
 
 export const LONGEST_INVITATION = 20_000
 
@@ -37,10 +38,14 @@ function findOwnLink(text: string): string {
   return other === undefined && link.length <= JOIN_LIMITS.joinUrl ? link : ""
 }
 
-/** Without any link, only a meeting number with a passcode is sure to be joining details. */
-const givesDetailsAlone = (text: string, codes: readonly Code[]): boolean =>
-  ["number", "passcode"].every((wanted) => codes.some(({ kind }) => kind === wanted)) &&
-  findLinks(text).every((link) => classifyLink(link) !== "join")
+const SPEAKS_OF_ONLINE = new RegExp(`${VIDEO_SERVICES}|meeting id|online|会议号|线上`, "iu")
+
+/** Without any link, a passcode may be that of the Wi-Fi. It needs a meeting number, or words about an online meeting. */
+function givesDetailsAlone(text: string, codes: readonly Code[]): boolean {
+  const has = (wanted: Code["kind"]): boolean => codes.some(({ kind }) => kind === wanted)
+  const hasLinks = findLinks(text).some((link) => classifyLink(link) === "join")
+  return has("passcode") && (has("number") || SPEAKS_OF_ONLINE.test(text)) && !hasLinks
+}
 
 /** "Join the meeting now:" says nothing without its link. The sentences before it stay. */
 const withoutLinkLabel = (phrase: string): string =>
@@ -50,23 +55,29 @@ const withoutLinkLabel = (phrase: string): string =>
 
 type Extracted = { details: JoinDetails; rest: string }
 
-/** As `extractJoinDetails`, but the text's own link counts before the `known` one. */
-export const extractOwnOrKnown = (text: string, known: string, country: string): Extracted | null =>
-  extractJoinDetails(text, findOwnLink(text) ? "" : known, country)
+/** As `extractJoinDetails` for a meeting with the `known` details, but the text's own link counts before theirs. */
+export const extractOwnOrKnown = (text: string, known: SomeJoinDetails, country: string): Extracted | null =>
+  findOwnLink(text)
+    ? extractJoinDetails(text, "", country)
+    : extractJoinDetails(text, known.joinUrl ?? "", country, canJoinOnline(known))
 
 /**
  * Takes the joining details out of a text that everybody reads, such as remarks. `joinUrl` is the meeting's link; without one, a link
- * to join in the text is taken. Lines without details stay as they are. Null if the text has none.
+ * to join in the text is taken. Lines without details stay as they are. Null if the text has none. `isOnline`: the meeting has a link or a number.
  */
-export function extractJoinDetails(text: string, joinUrl: string, country = ""): Extracted | null {
+export function extractJoinDetails(
+  text: string,
+  joinUrl: string,
+  country = "",
+  isOnline = joinUrl !== "",
+): Extracted | null {
   const own = joinUrl ? "" : findOwnLink(text)
   const link = own || joinUrl
-  if (!link && !/\d/.test(text)) return null
+  if (!own && !isOnline && !/\d/.test(text)) return null
   const lines = text.split(/\r\n?|\n/)
   const labelled = findCodes(lines, link)
   const codes = own ? [...labelled, ...findJottedPasscode(lines, labelled)] : labelled
-  if (joinUrl && codes.length === 0) return null
-  if (!link && !givesDetailsAlone(text, codes)) return null
+  if (!own && (isOnline ? codes.length === 0 : !givesDetailsAlone(text, codes))) return null
   const details = withFurtherCodes({ joinUrl: link, ...chooseCodes(codes, country) }, codes)
   const number = digitsOf(details.joinNumber)
   const taken = new Set(codes.map(({ line, phrase }) => `${line} ${phrase}`))

@@ -12,7 +12,7 @@ export function moveJoinDetails(
   details: JoinDetails,
   { isNewer, country }: { readonly isNewer: boolean; readonly country: string },
 ): { text: string; details: JoinDetails } {
-  const found = extractOwnOrKnown(text, details.joinUrl, country)
+  const found = extractOwnOrKnown(text, details, country)
   const isOwn = found && ["", withoutQuery(found.details.joinUrl)].includes(withoutQuery(details.joinUrl))
   if (!isOwn) return { text, details }
   if (isNewer) return { text: found.rest, details: editJoinDetails(details, filledJoinDetails(found.details)) }

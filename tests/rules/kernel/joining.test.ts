@@ -166,6 +166,7 @@ test.each([
   ["第一会议室（腾讯会议 612 334 908，密码 369147）", "369147", "第一会议室"],
   ["Boardroom (Zoom 845 9988 7766, passcode Wren55)", "Wren55", "Boardroom"],
   ["778-102-553 密码：258036", "258036", ""],
+  ["线上代表单独一组，会议号同上，密码 5566", "5566", "线上代表单独一组，会议号同上"],
   ["LINK or Room 1204", "", "or Room 1204"],
   ["LINK Suite B210", "", "Suite B210"],
   ["LINK，线下在1204会议室", "", "线下在1204会议室"],
@@ -184,6 +185,7 @@ test.each([
 
 test("remarks of a meeting without a link stay as they are", () => {
   expect(extractJoinDetails("Password: 1234", "")).toBeNull()
+  expect(extractJoinDetails("无线网络 huiyi，密码 12345678", "")).toBeNull()
 })
 
 test("a second passcode is kept in the dial-in line", () => {

@@ -18,7 +18,7 @@ export const isPlace = (text: string): boolean =>
   text.length < 24 && (ROOM.test(text) || ELSEWHERE.test(text) || /^[A-Za-z]?-?\d{3,4}$/.test(text))
 
 const ONLINE = new RegExp(
-  `^(?:https?://.*|(?:${VIDEO_SERVICES})(?![a-z]).*|(?:线上|网上|网络|在线|远程|云端)(?:视频)?(?:会议|参会|召开|举行)?|(?:视频|电话)会议|(?:online|virtual|remote)(?: meeting)?|会议(?:号|id).*)$`,
+  `^(?:https?://.*|(?:${VIDEO_SERVICES})(?![a-z]).*|(?:仅|可|同步)?(?:线上|网上|网络|在线|远程|云端)(?:视频|同步|直播){0,2}(?:会议|参[会加]|召开|举行|进行)?|(?:视频|电话)会议|(?:also )?(?:online|virtual|remote)(?: meeting| session| event| only)?|hybrid|会议(?:号|id).*)$`,
   "iu",
 )
 

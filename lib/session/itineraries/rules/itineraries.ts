@@ -1,6 +1,6 @@
 import { isOnlineOnly, isOnSite, isRemote } from "@/lib/core/meetings/rules/remote"
 import { joinedRoom, roomsKey } from "@/lib/core/meetings/rules/rooms"
-import { filledJoinDetails } from "@/lib/kernel/joining/details"
+import { canJoinOnline, filledJoinDetails } from "@/lib/kernel/joining/details"
 import { clauses, withRemark } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
@@ -37,7 +37,8 @@ export function itinerariesOf(plan: PlanSnapshot, only?: ReadonlySet<string>): M
       const entries = found.get(personId)
       if (!entries) continue
       const own = calls.get(personId) ?? common
-      const line = remote.has(personId) ? { ...own, ...ONLINE } : own
+      const joins = remote.get(personId)
+      const line = joins === undefined ? own : joins ? { ...own, ...ONLINE } : { ...own, roomOnly: true }
       const standing = away.get(personId)
       const seat = line.remote ? undefined : seats.get(personId)
       const part = role === "OPEN" ? { role: "ATTEND" as const, open: true } : { role }
@@ -98,6 +99,7 @@ const isScheduled = ({ startsAt, endsAt }: SnapshotMeeting): boolean => startsAt
 function meetingLines(plan: PlanSnapshot) {
   const seatings = new Map(plan.seating.map((seating) => [seating.meetingId, seating]))
   const scheduled = plan.meetings.filter(isScheduled)
+  const online = scheduled.some(canJoinOnline) ? onlinePeople(plan.people) : []
   return new Map(
     scheduled.sort(byTime).map((meeting) => {
       const seating = seatings.get(meeting.id)
@@ -110,9 +112,7 @@ function meetingLines(plan: PlanSnapshot) {
         line,
         calls: new Map(calls),
         roles: rolesIn(meeting, plan),
-        remote: new Map(
-          [...onlinePeople(plan.people)].filter(([, person]) => isRemote(meeting, person)).map(([id]) => [id, true]),
-        ),
+        remote: new Map([...online].map(([id, person]) => [id, isRemote(meeting, person)])),
         away: new Map(meeting.away?.map((absence) => [absence.participationId, absence.standing])),
         hallId: seating?.hallId ?? "",
         seats: new Map(seating?.seats.map((seat) => [seat.participationId, seat])),

@@ -15,11 +15,18 @@ export const onlinePeople = oncePer(
 export const isRemoteIn = ({ people }: PlanSnapshot, meeting: SnapshotMeeting | undefined, id: string): boolean =>
   meeting !== undefined && canJoinOnline(meeting) && isRemote(meeting, onlinePeople(people).get(id))
 
+/** A place, with the remark for somebody who attends online that this meeting cannot be joined. */
+export const markRoomOnly = (
+  { roomOnly }: Pick<ItineraryEntry, "roomOnly">,
+  place: string,
+  t: Translator<"changes">,
+): string => (roomOnly && place ? t("roomOnly", { place }) : place)
+
 /** Where the reader attends: the venue and room, or "Online". */
 export const placeWords = (
-  entry: Pick<ItineraryEntry, "venue" | "room" | "remote">,
+  entry: Pick<ItineraryEntry, "venue" | "room" | "remote" | "roomOnly">,
   t: Translator<"changes">,
-): string => (entry.remote ? t("online") : roomInVenue(entry.venue, entry.room))
+): string => (entry.remote ? t("online") : markRoomOnly(entry, roomInVenue(entry.venue, entry.room), t))
 
 /** "Join online: https://…", "Passcode: …": a line for each joining detail that the meeting has. */
 export const joinLines = (details: SomeJoinDetails, t: Translator<"changes">): string[] =>

@@ -18,6 +18,8 @@ const entryV1 = z.object({
   ...frozenJoinDetails,
   /** The person joins by link. The line then has no room, address or seat. */
   remote: z.boolean().optional(),
+  /** The person attends the event online, and this meeting cannot be joined that way. */
+  roomOnly: z.boolean().optional(),
   seat: frozenSeatV1.extend({ hallId: z.string() }).nullable(),
   chairText: z.string(),
   note: z.string(),

@@ -4,6 +4,7 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { isNounOff } from "@/lib/core/office/schema/areas"
+import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { clauses } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { markInName } from "@/lib/kernel/secret-marks"
@@ -15,7 +16,7 @@ import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { shiftsInFirstNotice } from "@/lib/session/shifts/queries/first-notice"
 import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
-import { ownPartLines, roleLines } from "../rules/first-mail"
+import { joiningLines, ownPartLines, roleLines } from "../rules/first-mail"
 import { programmeLines } from "../rules/programme"
 import type { Overview } from "../schema/news"
 import { loadAttachmentLines } from "./attachment-lines"
@@ -38,7 +39,7 @@ const MOST_LINES = 20
 export type FirstLines = {
   /** `isBesideSchedule`: for a mail, which lists the sessions and their seats by day. */
   readonly linesOf: (id: string, locale: Locale, isBesideSchedule?: boolean) => string[]
-  /** The lines that give the reader something to do, such as chairing a meeting or leading a bus. */
+  /** The lines that no text for a group can replace: how to join online, and what the reader has to do, such as chairing or leading a bus. */
   readonly rolesOf: (id: string, locale: Locale) => string[]
   readonly overviewOf: (locale: Locale, ids?: readonly string[]) => Overview
   readonly hasPersonalPart: boolean
@@ -89,7 +90,9 @@ export async function firstLinesOf(
       ? [wording(locale).t("published.further")]
       : []),
   ]
+  const hasOnline = plan.meetings.some(canJoinOnline)
   const rolesOf: FirstLines["rolesOf"] = (id, locale) => [
+    ...(hasOnline ? joiningLines(entriesOf(id), now, wording(locale).changes).slice(0, MOST_LINES) : []),
     ...Object.values(meetingRoles(id, wording(locale))).flat(),
     ...nouns.flatMap(({ arrangements, lineOf }) =>
       ownOf(arrangements, id)

@@ -12,7 +12,7 @@ import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { seatWords, speechWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
-import { joinText } from "@/lib/session/itineraries/rules/online"
+import { joinText, markRoomOnly } from "@/lib/session/itineraries/rules/online"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { chooseEssentials, comingEntries } from "./essentials"
@@ -100,7 +100,7 @@ function scheduleLines(
     [
       dayAndTime(new Date(startsAt), zone, locale),
       open ? t("published.optional", { title }) : title,
-      remote ? changes("online") : namesVenues ? placeOf({ venue, room }) : room,
+      remote ? changes("online") : markRoomOnly(details, namesVenues ? placeOf({ venue, room }) : room, changes),
       seat && seatWords(seat, changes),
       joinText(details, changes),
     ]
@@ -195,6 +195,12 @@ export function roleLines(
   }
 }
 
+/** How to join each coming meeting that somebody attends online. */
+export const joiningLines = (entries: readonly ItineraryEntry[], now: Date, changes: Wording["changes"]): string[] =>
+  comingEntries(entries, now)
+    .filter(({ remote }) => remote)
+    .map((entry) => changes("lineOfMeeting", { title: entry.title, what: joinText(entry, changes) }))
+
 /** Words a person's own part in the meetings to come: whom they stand in for, their schedule or seats, and each meeting that they chair or speak at. `isBrief`: without the schedule. */
 export function ownPartLines(
   plan: PlanSnapshot,
@@ -229,9 +235,7 @@ export function ownPartLines(
     // A small meeting's notice has the joining details in its text, and a brief line may be posted to a group.
     const own = isSmall ? entries.map(withoutJoinDetails) : entries
     const schedule = isUnit ? own.map((entry) => ({ ...entry, seat: null })) : own
-    const links = (listsSchedule || isBrief || isSmall ? [] : comingEntries(entries, now))
-      .filter(({ remote }) => remote)
-      .map((entry) => changes("lineOfMeeting", { title: entry.title, what: joinText(entry, changes) }))
+    const links = listsSchedule || isBrief || isSmall ? [] : joiningLines(entries, now, changes)
     return [
       ...standsFor,
       ...(listsSchedule ? scheduleLines(schedule, plan, now, { locale, t, changes }, hasLinks) : []),

@@ -15,7 +15,7 @@ import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { publicEntries } from "@/lib/session/itineraries/rules/itineraries"
 import { findMainVenue } from "@/lib/session/itineraries/rules/main-venue"
-import { joinLines, joinText } from "@/lib/session/itineraries/rules/online"
+import { joinLines, joinText, markRoomOnly } from "@/lib/session/itineraries/rules/online"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { chooseEssentials, comingEntries } from "./essentials"
 
@@ -139,7 +139,11 @@ export function scheduleWriter(
   }
   /** Away from the main venue, the address stands beside each session. */
   const roomOf = (entry: ItineraryEntry): string =>
-    !entry.remote && (entry.venue === mainVenue || !entry.room) ? entry.room : whereFirst([entry])
+    markRoomOnly(
+      entry,
+      !entry.remote && (entry.venue === mainVenue || !entry.room) ? entry.room : whereFirst([entry]),
+      changes,
+    )
   const wordRow = rowWriter({ startOf, roomOf, hasLinks }, { locale, t, changes })
   /** Each of the reader's own sessions is an entry. A day with open sessions gets one more, which lists them all, or they would flood the calendar. */
   function calendarOf(participationId: string, coming: readonly ItineraryEntry[]): MailEntry[] {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
+import { roomsIn } from "@/lib/core/meetings/rules/places"
 import { db } from "@/lib/platform/db"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -114,4 +115,24 @@ test("a cell by which nobody can join is reported and kept, until a file has det
   expect((await seenSchedule(actor, eventId, unread)).counts).toMatchObject({ unchanged: 1 })
   accepted(await takeSchedule(actor, eventId, fileOf("Joining details", LINK)))
   expect(await stored()).toMatchObject({ joinUrl: LINK, keptColumns: [] })
+})
+
+test.each([
+  [LINK, "Teams passcode is Rt6Yw3", "Rt6Yw3"],
+  [LINK, "Passcode: Zz9Kp4", "Zz9Kp4"],
+  ["523-881-406", "密码 5566", "5566"],
+])("beside the cell %s, the remark %j is the passcode and is not printed", async (cell, note, joinPasscode) => {
+  const { eventId, actor } = await event()
+  const bytes = Buffer.from(`Date,Time,Title,Teams / Zoom,Notes\n2027-01-12,9:00-10:00,Annual meeting,${cell},${note}`)
+  accepted(await takeSchedule(actor, eventId, { name: "programme.csv", bytes }))
+  expect(await db().meeting.findFirstOrThrow({ where: { eventId } })).toMatchObject({ joinPasscode, note: "" })
+})
+
+test.each([
+  ["Online only", []],
+  ["仅线上", []],
+  ["报告厅（线上同步）", ["报告厅"]],
+  ["Main Hall (hybrid)", ["Main Hall"]],
+])("the place %s names the rooms %j", (place, rooms) => {
+  expect(roomsIn(place)).toEqual(rooms)
 })

@@ -130,6 +130,31 @@ test("somebody who goes online loses their seat and the room, and gets both back
   expect(await seatedNames()).toContain("张三")
 })
 
+test("a first notice in a group does not count as telling somebody who joins online", async () => {
+  vi.stubEnv("SMTP_URL", "")
+  await change(session.opening, { joinNumber: "612 334 908", joinPasscode: "369147" })
+  await setOnline("王伟", true)
+  await db().seatAssignment.deleteMany({ where: { participationId: session.people.王伟 } })
+  await published(session)
+  const lines = await waitingLines(NOW)
+  const toldAlone = lines.filter(({ news }) =>
+    news.lines.some(({ text, isPrivate }) => isPrivate && text.includes("369147")),
+  )
+  expect(toldAlone.map(({ name }) => name)).toEqual(["王伟"])
+  expect(lines.map(({ news }) => news.opening.forGroup).join()).not.toContain("369147")
+})
+
+test("somebody who attends online reads which of their sessions cannot be joined", async () => {
+  await change(session.opening, { joinUrl: LINK })
+  await publish()
+  await setOnline("李龚", true)
+  await publish()
+  expect(await pageOf("李龚")).toContain("（仅现场，不设线上参会）")
+  await setOnline("李龚", false)
+  await publish()
+  expect(await pageOf("李龚")).not.toContain("仅现场")
+})
+
 test("a meeting number without a link makes a session online too", async () => {
   await change(session.opening, { joinNumber: "612 334 908", joinPasscode: "369147" })
   await publish()

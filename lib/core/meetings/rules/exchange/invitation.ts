@@ -6,7 +6,7 @@ import {
   type JoinDetails,
   type SomeJoinDetails,
 } from "@/lib/kernel/joining/details"
-import { extractJoinDetails, extractOwnOrKnown } from "@/lib/kernel/joining/invitation"
+import { extractOwnOrKnown } from "@/lib/kernel/joining/invitation"
 import { officeProfile } from "@/lib/kernel/office-profile"
 import type { MeetingPlan } from "../../schema"
 import type { ImportedMeeting } from "../import/by-hand"
@@ -15,13 +15,20 @@ import { maskJoinDetails } from "../summary"
 
 type Texts = { readonly description: string; readonly note: string }
 
-/** Files put the invitation to a video meeting into a description or remarks, which everybody reads here. Takes it out. */
-export function splitInvitation(texts: Texts): Texts & { readonly joining?: JoinDetails } {
+/**
+ * Files put the invitation to a video meeting into a description or remarks, which everybody reads here. Takes it out. `known`: the
+ * details that the file gives elsewhere.
+ */
+export function splitInvitation(texts: Texts, known: SomeJoinDetails = {}): Texts & { readonly joining?: JoinDetails } {
   const { country } = officeProfile()
-  const inNote = extractJoinDetails(texts.note, "", country)
-  const inDescription = extractOwnOrKnown(texts.description, inNote?.details.joinUrl ?? "", country)
-  const joining =
-    [inDescription, inNote].find((found) => found?.details.joinUrl)?.details ?? (inDescription ?? inNote)?.details
+  const alone = extractOwnOrKnown(texts.note, known, country)
+  const inDescription = extractOwnOrKnown(texts.description, alone?.details ?? known, country)
+  const inNote = alone ?? (inDescription && extractOwnOrKnown(texts.note, inDescription.details, country))
+  const found = [inNote, inDescription].flatMap((each) => each?.details ?? [])
+  const joining = found.reduce<JoinDetails | undefined>(
+    (all, own) => editJoinDetails(all, filledJoinDetails(own)),
+    undefined,
+  )
   return {
     description: inDescription?.rest ?? texts.description,
     note: inNote?.rest ?? texts.note,

@@ -48,11 +48,14 @@ export function keepUnreadJoining(row: ScheduleRow): void {
   row.kept = joinKept(row.kept, [{ heading, text: text.slice(0, KEPT_LIMITS.text) }])
 }
 
-/** Shows in the preview which joining details were read, and what is left of the remarks. */
+/** Shows in the preview which joining details were read, and what is left of the remarks. Warns of a passcode alone. */
 export function showJoining(row: ScheduleRow, entries: readonly ScheduleEntry[]): void {
   const online = entries.filter(({ joining }) => joining)
   if (online.length === 0) return
   row.show("joinUrl", [...new Set(online.map(({ joining = {} }) => joiningText(joining)))])
+  const isUnjoinable = online.some(({ joining }) => !canJoinOnline(joining))
+  if (isUnjoinable && row.problems.every(({ code }) => code !== "joining_unread"))
+    row.note(null, "passcode_alone", "warning")
   if (row.values.note) row.show("note", [...new Set(online.map(({ note }) => note || "–"))])
 }
 
@@ -73,9 +76,10 @@ function inOwnColumns(cells: Cells): Partial<JoinDetails> {
  */
 export function takeJoiningCells(cells: Cells): { cells: Cells; joining?: JoinDetails } {
   const texts = { note: plain(cells.note), description: plain(cells.description) }
-  const { joining: inTexts, note, description } = splitInvitation(texts)
   const inRoom = extractJoinDetails(plain(cells.room), "")?.details
-  const joining = pickJoinDetails({ ...inRoom, ...filledJoinDetails(inTexts ?? {}), ...inOwnColumns(cells) })
+  const own = inOwnColumns(cells)
+  const { joining: inTexts, note, description } = splitInvitation(texts, { ...inRoom, ...own })
+  const joining = pickJoinDetails({ ...inRoom, ...filledJoinDetails(inTexts ?? {}), ...own })
   if (!joinUrlInput.safeParse(joining.joinUrl).success) joining.joinUrl = ""
   if (!hasJoinDetails(joining)) return { cells }
   const rest = inTexts && { ...(texts.note && { note }), ...(texts.description && { description }) }

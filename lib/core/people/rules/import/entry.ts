@@ -5,6 +5,7 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { KEEP } from "@/lib/core/imports/schema/preview"
 import { saysAway } from "@/lib/core/names/rules/behind"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { remarksOnline } from "@/lib/kernel/joining/words"
 import { phrases } from "@/lib/kernel/listed"
 import { isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import { CATEGORIES, type Category, type PersonValues } from "../../schema"
@@ -158,6 +159,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const numbers = cells.phone?.[at] ?? []
   const phone = mainPhone(numbers) ?? ""
   const remark = cells.remark ?? ""
+  const isOnlineByRemark = remarksOnline(remark)
   // Under a congress's rules only codes are read from the remark.
   const further = ASSEMBLIES[usual.assembly ?? "congress"].followsCongressRules ? null : furtherNeeds(row)
   const allOf = (field: "diet" | "accessNeeds"): string =>
@@ -182,7 +184,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
     executiveGroup: cells.executiveGroup ?? "",
     tableName: cells.tableName ?? "",
     honorific: cells.honorific ?? "",
-    attendsOnline: cells.attendsOnline ?? false,
+    attendsOnline: cells.attendsOnline ?? isOnlineByRemark,
     diet: allOf("diet") || dietInRemark(remark),
     accessNeeds,
     wheelchair: cells.wheelchair ?? (!row.hasColumn("wheelchair") && needs.wheelchair),
@@ -191,6 +193,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
     remark,
   }
   const given = givenBy(row)
+  if (isOnlineByRemark) given.add("attendsOnline")
   if (further?.diet) given.add("diet")
   if (further?.accessNeeds) given.add("accessNeeds").add("wheelchair").add("nearExit")
   if (marked !== "" || (category === "STAFF" && given.has("post") && !isLine(row))) given.add("duty")
