@@ -5,7 +5,7 @@ import { storable } from "@/lib/kernel/storable"
 import { Allowance, MAX_FILE_BYTES, type ReadRefusal, Unreadable, unreadable } from "./xlsx/limits"
 import { storableTable } from "./xlsx/storable-table"
 import { readText } from "./xlsx/text"
-import { readWorkbook } from "./xlsx/workbook"
+import { readWorkbook, relationsOf } from "./xlsx/workbook"
 import { readWorksheet } from "./xlsx/worksheet"
 import { openZip, type Zip } from "./xlsx/zip"
 
@@ -41,7 +41,11 @@ function sheetsOfWorkbook(zip: Zip, { passBigSheets }: ReadOptions): Table[] {
     const xml = zip.read(path)
     if (xml === null) return unreadable({ code: "file_broken" })
     try {
-      return { ...readWorksheet(xml, name, book, allowance), ...(hidden ? { hidden } : {}) }
+      const links = relationsOf(zip, path)
+      return {
+        ...readWorksheet(xml, name, book, allowance, (id) => links.get(id)?.target),
+        ...(hidden ? { hidden } : {}),
+      }
     } catch (error) {
       const isBig = error instanceof Unreadable && ["too_many_rows", "too_many_columns"].includes(error.refusal.code)
       if (!isBig || !passBigSheets) throw error

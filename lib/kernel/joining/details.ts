@@ -41,7 +41,7 @@ export function withoutJoinDetails<T extends SomeJoinDetails>(source: T): Omit<T
 }
 
 /** A link may have the passcode in a form that only the service can write. Without that, the service asks for it. */
-const withoutLinkPasscode = (joinUrl: string): string =>
+export const withoutLinkPasscode = (joinUrl: string): string =>
   joinUrl.replace(/([?&])(?:pwd|p)=[^&#]*&?/, "$1").replace(/[?&](?=#|$)/, "")
 
 /** The passcode that a phone dials after the meeting number. */

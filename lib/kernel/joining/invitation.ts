@@ -1,9 +1,9 @@
-import { phrases } from "../listed"
+import { phrases, withRemark } from "../listed"
 import { type Code, chooseCodes, digitsOf, findCodes, splitPhrases } from "./codes"
 import { canJoinOnline, JOIN_LIMITS, type JoinDetails, type SomeJoinDetails } from "./details"
 import { findJottedPasscode } from "./jotted"
 import { chooseJoinLinks, classifyLink, findLinks } from "./links"
-import { VIDEO_SERVICES } from "./words"
+import { findService, speaksOfOnline } from "./words"
 
 export const LONGEST_INVITATION = 20_000
 
@@ -17,8 +17,21 @@ export function readInvitation(text: string, country = ""): Invitation {
   const codes = findCodes(text.split(/\r\n?|\n/), links.join(" "))
   const passcodes = codes.filter(({ kind }) => kind === "passcode")
   return {
-    details: withFurtherCodes({ joinUrl, ...chooseCodes(codes, country) }, passcodes),
+    details: withService(
+      withFurtherCodes({ joinUrl, ...chooseCodes(codes, country) }, passcodes),
+      links.length > 0 ? "" : text,
+    ),
     choices: joinUrl ? [] : links,
+  }
+}
+
+/** Without a link, only its name says which app to open. It goes behind the number. */
+function withService(details: JoinDetails, text: string): JoinDetails {
+  const service = details.joinNumber && findService(text)
+  if (!service) return details
+  return {
+    ...details,
+    joinNumber: withRemark(details.joinNumber, service, /\p{sc=Han}/u.test(service) ? "zh-CN" : "en"),
   }
 }
 
@@ -38,13 +51,11 @@ function findOwnLink(text: string): string {
   return other === undefined && link.length <= JOIN_LIMITS.joinUrl ? link : ""
 }
 
-const SPEAKS_OF_ONLINE = new RegExp(`${VIDEO_SERVICES}|meeting id|online|会议号|线上`, "iu")
-
 /** Without any link, a passcode may be that of the Wi-Fi. It needs a meeting number, or words about an online meeting. */
 function givesDetailsAlone(text: string, codes: readonly Code[]): boolean {
   const has = (wanted: Code["kind"]): boolean => codes.some(({ kind }) => kind === wanted)
   const hasLinks = findLinks(text).some((link) => classifyLink(link) === "join")
-  return has("passcode") && (has("number") || SPEAKS_OF_ONLINE.test(text)) && !hasLinks
+  return has("passcode") && (has("number") || speaksOfOnline(text)) && !hasLinks
 }
 
 /** "Join the meeting now:" says nothing without its link. The sentences before it stay. */
@@ -56,10 +67,15 @@ const withoutLinkLabel = (phrase: string): string =>
 type Extracted = { details: JoinDetails; rest: string }
 
 /** As `extractJoinDetails` for a meeting with the `known` details, but the text's own link counts before theirs. */
-export const extractOwnOrKnown = (text: string, known: SomeJoinDetails, country: string): Extracted | null =>
+export const extractOwnOrKnown = (
+  text: string,
+  known: SomeJoinDetails,
+  country: string,
+  isOnline = canJoinOnline(known),
+): Extracted | null =>
   findOwnLink(text)
     ? extractJoinDetails(text, "", country)
-    : extractJoinDetails(text, known.joinUrl ?? "", country, canJoinOnline(known))
+    : extractJoinDetails(text, known.joinUrl ?? "", country, isOnline)
 
 /**
  * Takes the joining details out of a text that everybody reads, such as remarks. `joinUrl` is the meeting's link; without one, a link
@@ -96,5 +112,5 @@ export function extractJoinDetails(
       .trim()
     return left === "" ? [] : [left]
   })
-  return { details, rest: rest.join("\n").trim() }
+  return { details: withService(details, link ? "" : text), rest: rest.join("\n").trim() }
 }

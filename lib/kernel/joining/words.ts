@@ -15,3 +15,11 @@ export const readsAsOnline = (text: string): boolean | undefined =>
 /** True if a whole clause of a remark says that somebody attends online: 在外务工，线上参加. */
 export const remarksOnline = (remark: string): boolean =>
   remark.split(/[,;.，；。()（）]/u).some((clause) => readsAsOnline(clause.trim()))
+
+const SERVICE = new RegExp(`(?<![a-z])(?:${VIDEO_SERVICES})(?![a-z])`, "iu")
+
+/** The first video service that a text names, as it is written. */
+export const findService = (text: string): string | undefined => SERVICE.exec(text)?.[0]
+
+export const speaksOfOnline = (text: string): boolean =>
+  SERVICE.test(text) || /meeting id|online|会议号|线上/iu.test(text)

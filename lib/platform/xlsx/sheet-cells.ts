@@ -1,4 +1,5 @@
 import type { FileNote } from "@/lib/kernel/file-note"
+import { classifyLink } from "@/lib/kernel/joining/links"
 import { type Area, type Cell, columnName, isBlank, type Table } from "@/lib/kernel/sheets/sheet"
 import { storable } from "@/lib/kernel/storable"
 import { type Allowance, checkPlace, checkText } from "./limits"
@@ -35,6 +36,13 @@ export class SheetCells {
     if (marks.hiddenColumn) this.#hiddenColumns.add(column)
     while (this.#rows.length < row) this.#rows.push([])
     this.#write(row - 1, column - 1, value)
+  }
+
+  /** A text such as "Click to join" gets the address to which it links, if that opens a video meeting. */
+  addJoinLink(row: number, column: number, link: string): void {
+    const text = this.#rows[row - 1]?.[column - 1]
+    if (typeof text !== "string" || text.includes("://") || classifyLink(link) !== "join") return
+    this.put(row, column, `${text} ${storable(link)}`)
   }
 
   merge(area: Area): void {

@@ -31,17 +31,20 @@ function resolve(folder: string, target: string): string {
   return path.join("/")
 }
 
-function relationsOf(zip: Zip, part: string): Map<string, { type: string; path: string }> {
+/** `path`: the `target` as a part of the archive. */
+type Relation = { type: string; target: string; path: string }
+
+export function relationsOf(zip: Zip, part: string): Map<string, Relation> {
   const cut = part.lastIndexOf("/")
   const folder = part.slice(0, Math.max(0, cut))
   const xml = zip.read(`${folder === "" ? "" : `${folder}/`}_rels/${part.slice(cut + 1)}.rels`)
-  const found = new Map<string, { type: string; path: string }>()
+  const found = new Map<string, Relation>()
   if (xml === null) return found
   const open = (name: string, attributes: string) => {
     if (name !== "Relationship") return
     const target = attribute(attributes, "Target") ?? ""
     const type = attribute(attributes, "Type") ?? ""
-    found.set(attribute(attributes, "Id") ?? "", { type, path: resolve(folder, target) })
+    found.set(attribute(attributes, "Id") ?? "", { type, target, path: resolve(folder, target) })
   }
   if (!scanXml(xml, { open, text: nothing, close: nothing })) broken()
   return found

@@ -55,7 +55,13 @@ const isTrue = (value: string | undefined): boolean => value === "1" || value ==
  * The cells of one sheet. The declared dimension is ignored: only cells with content count. Of a formula the stored
  * result is read. Hidden and crossed out rows are read too, and said. Refuses as soon as a row or column exceeds the limits.
  */
-export function readWorksheet(xml: string, sheet: string, book: Workbook, allowance: Allowance): Table {
+export function readWorksheet(
+  xml: string,
+  sheet: string,
+  book: Workbook,
+  allowance: Allowance,
+  linkOf: (id: string) => string | undefined,
+): Table {
   const cells = new SheetCells(sheet, allowance)
   const hiddenColumns = new Set<number>()
   let hiddenRow = false
@@ -72,6 +78,7 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
   const put = () => {
     const result = plainValue(type, raw, book.styles[style]?.date ?? false, book)
     const value: Cell = formula !== null && isBlank(result) ? { formula: true, text: `=${formula}` } : result
+    const [, link] = /^HYPERLINK\("([^"]+)"/i.exec(formula ?? "") ?? []
     const left = type === "s" ? book.unstruck.get(Number(raw)) : undefined
     cells.put(row, column, value, {
       displayed: left?.trim() || displayedAs(value, book.styles[style]?.showing ?? null),
@@ -80,6 +87,7 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
       struck: left === undefined ? book.styles[style]?.struck : left.trim() === "",
       computed: formula !== null && value === result,
     })
+    if (link) cells.addJoinLink(row, column, link)
   }
 
   const whole = scanXml(xml, {
@@ -106,7 +114,10 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
         for (let hidden = Number(attribute(attributes, "min")); hidden <= last; hidden++) hiddenColumns.add(hidden)
       } else if (name === "rPh") phonetic = true
       else if (name === "legacyDrawing") hasComments = true
-      else if (name === "mergeCell") {
+      else if (name === "hyperlink") {
+        const place = placeOf(attribute(attributes, "ref")?.split(":")[0] ?? "")
+        if (place) cells.addJoinLink(place.row, place.column, linkOf(attribute(attributes, "id") ?? "") ?? "")
+      } else if (name === "mergeCell") {
         const area = areaOf(attribute(attributes, "ref") ?? "")
         if (area) cells.merge(area)
       }

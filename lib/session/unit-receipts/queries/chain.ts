@@ -58,10 +58,11 @@ export async function chainNoticeFor(
   const askingIds = new Map(asking.map(({ id, participationId }) => [participationId, id]))
   const places = await tx.participation.findMany({
     where: { eventId, ...ON_LIST },
-    select: { id: true, person: { select: { post: true, isPlaceholder: true } } },
+    select: { id: true, attendsOnline: true, person: { select: { post: true, isPlaceholder: true } } },
   })
   const posts = new Map(places.map(({ id, person }) => [id, person.post]))
   const waiting = new Set(places.filter(({ person }) => person.isPlaceholder).map(({ id }) => id))
+  const online = new Set(places.filter(({ attendsOnline }) => attendsOnline).map(({ id }) => id))
   const people = rows.map(({ participationId: id, readAt, ...row }) => {
     const post = posts.get(id) ?? ""
     const belongs = [row.groupName, row.unit, post].filter((text) => text !== "")
@@ -73,6 +74,7 @@ export async function chainNoticeFor(
       belongs,
       label,
       awaitsName: waiting.has(id),
+      attendsOnline: online.has(id),
       isAsked: askingIds.has(id),
       hasRead: readAt !== null,
     }

@@ -5,8 +5,9 @@ import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confi
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { enterAnswerIn } from "@/lib/core/notices/store/answer"
 import { recordGroupReplies } from "@/lib/core/notices/store/group-replies"
+import { patchParticipant } from "@/lib/core/people/store/edit"
 import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { type ChainFile, plannedChain } from "../queries/chain"
 import { RECEIPT_STEPS } from "./steps"
@@ -32,6 +33,12 @@ export const importChain = (actor: Actor, input: ChainFile & ConfirmInput, now: 
         const entered =
           fields && askingId ? await enterAnswerIn(tx, actor, askingId, fields, now, behind.get(id)) : null
         if (entered && !entered.ok) return entered
+      }
+      // Whoever enters replies need not be allowed to edit people.
+      const editor = { ...THE_PROGRAM, name: actor.name }
+      for (const { participationId: id, attendsOnline } of writes.filter((write) => "attendsOnline" in write)) {
+        const patched = await patchParticipant(tx, editor, { eventId, id, patch: { attendsOnline } })
+        if (!patched.ok) return patched
       }
       // An answer marks its notice as read, which does not hold for those who have more to hear.
       await tx.noticeRecipient.updateMany({ where: { id: { in: unread.map(({ id }) => id) } }, data: { readAt: null } })

@@ -11,12 +11,16 @@ import type { Tx } from "@/lib/platform/db"
 export const RECEIPT_STEPS: StepRules = {
   area: "units",
   namedBy: ["receipt.import"],
-  only: ["UnitReply", "Presence", "AnswerOrigin", "ImportAnswer"],
+  only: ["UnitReply", "Presence", "AnswerOrigin", "ImportAnswer", "Participation"],
 }
 
 /** Beds, seats and roles have followed such an answer, so only a decision on leave may take it back. */
 const isAbsence = ({ table, was, becomes }: RowChange): boolean =>
   table === "Presence" && [was, becomes].some((row) => row?.decision === "APPROVED" && row.answer !== "ATTEND")
+
+/** Of a person's place on the list, only whether they attend online belongs to their answer. */
+const isOfAnswer = ({ table, was, becomes }: RowChange): boolean =>
+  table !== "Participation" || Boolean(was && becomes && was.attendsOnline !== becomes.attendsOnline)
 
 /**
  * A person's receipt and answer go back together, or stay together: when either has changed since, when they have answered anew, or when
@@ -47,5 +51,5 @@ export const rowSteps: RowSteps = {
   rules: RECEIPT_STEPS,
   of: "event",
   reach: (actor, membership) => (maySendNotices(actor, membership) ? "all" : "none"),
-  turn: async ({ tx }, reverse, made) => reverse(await byPerson(tx, made)),
+  turn: async ({ tx }, reverse, made) => reverse(await byPerson(tx, made.filter(isOfAnswer))),
 }

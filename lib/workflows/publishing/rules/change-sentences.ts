@@ -182,6 +182,9 @@ export function changeSentences(fact: FactChange, wording: Wording, choosesAgain
   const restated = moves ? joined([t("changes.restated", values), ...rest]) : undefined
   // An event's group chat also has people who are not invited to this meeting, and who attend it in another way.
   const hasOwnPlace = isRemoteIn(before, was, id) || isRemoteIn(after, is, id)
+  // Those in the room need not be told new joining details one by one.
+  if (link && !hasOwnPlace && changes.every(({ code }) => code === "link_changed"))
+    return { text, forGroup: joined(changes.map(sentenceOf)) }
   if (link || (has("room_changed") && hasOwnPlace)) return { text, restated, isPrivate: true }
   if (oldCall || call) return { text, restated }
   // A conference's speaker may not be in the attendees' group chat, and the session cannot do without them.

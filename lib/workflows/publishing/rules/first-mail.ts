@@ -199,7 +199,12 @@ export function roleLines(
 export const joiningLines = (entries: readonly ItineraryEntry[], now: Date, changes: Wording["changes"]): string[] =>
   comingEntries(entries, now)
     .filter(({ remote }) => remote)
-    .map((entry) => changes("lineOfMeeting", { title: entry.title, what: joinText(entry, changes) }))
+    .map((entry) =>
+      changes("lineOfMeeting", {
+        title: changes("attendedOnline", { title: entry.title }),
+        what: joinText(entry, changes),
+      }),
+    )
 
 /** Words a person's own part in the meetings to come: whom they stand in for, their schedule or seats, and each meeting that they chair or speak at. `isBrief`: without the schedule. */
 export function ownPartLines(

@@ -29,6 +29,7 @@ test("a reply of Online is a yes of somebody who attends online, also in a secon
 
 test.each([
   ["参会方式", "线上", "现场", []],
+  ["参会方式", "线上", "请假", []],
   ["备注", "在外务工，线上参加", "线上报名", []],
   ["In person / online", "Zoom", "In person", ["betrayed"]],
 ])("the column %s says who attends online", async (heading, ann, tom, asked) => {

@@ -1,3 +1,4 @@
+import { utils, write } from "@e965/xlsx"
 import { expect, test } from "vitest"
 import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
 import { roomsIn } from "@/lib/core/meetings/rules/places"
@@ -90,15 +91,22 @@ test.each([
 )
 
 const TENCENT = { joinNumber: "523-881-406", joinPasscode: "741852" }
+const NAMED = { ...TENCENT, joinNumber: "523-881-406（腾讯会议）" }
 
 test.each([
   ["腾讯会议", "https://meeting.tencent.com/dm/Ab3kXy9QwE1r\n会议号：523-881-406\n密码：741852", TENCENT],
   ["腾讯会议", "523-881-406 密码：741852", TENCENT],
   ["腾讯会议", "523-881-406", { joinNumber: TENCENT.joinNumber }],
-  ["其他说明", "腾讯会议 523-881-406，密码 741852", TENCENT],
+  ["其他说明", "腾讯会议 523-881-406，密码 741852", NAMED],
+  ["Teams / Zoom", "Zoom 822 3344 5566 / 909311", { joinNumber: "822 3344 5566 (Zoom)", joinPasscode: "909311" }],
+  [
+    "Joining details",
+    "Zoom ID 822 3344 5566, code 909311",
+    { joinNumber: "822 3344 5566 (Zoom)", joinPasscode: "909311" },
+  ],
   ["Zoom details", `${LINK} passcode 741852`, { joinUrl: LINK, joinPasscode: "741852" }],
   ["Zoom PW", "741852", { joinPasscode: "741852" }],
-  ["Room", "线上（腾讯会议 523-881-406，密码 741852）", TENCENT],
+  ["Room", "线上（腾讯会议 523-881-406，密码 741852）", NAMED],
 ])("joining details are read under the heading %s: %j", async (heading, cell, expected) => {
   const { eventId, actor } = await event()
   accepted(await takeSchedule(actor, eventId, fileOf(heading, cell)))
@@ -135,4 +143,43 @@ test.each([
   ["Main Hall (hybrid)", ["Main Hall"]],
 ])("the place %s names the rooms %j", (place, rooms) => {
   expect(roomsIn(place)).toEqual(rooms)
+})
+
+test("a link that has lost its old passcode does not get it back from the same cell", async () => {
+  const { eventId, actor } = await event()
+  const withCode = (code) => fileOf("Joining details", `${LINK}?pwd=First1\nPasscode: ${code}`)
+  for (const code of ["771204", "880315"]) accepted(await takeSchedule(actor, eventId, withCode(code)))
+  expect((await seenSchedule(actor, eventId, withCode("880315"))).counts).toMatchObject({ unchanged: 1 })
+  accepted(await takeSchedule(actor, eventId, withCode("990426")))
+  expect(await db().meeting.findFirstOrThrow({ where: { eventId } })).toMatchObject({
+    joinUrl: LINK,
+    joinPasscode: "990426",
+  })
+})
+
+test("a passcode in the remarks of an online session is not printed, even if its link was not read", async () => {
+  const { eventId, actor } = await event()
+  const bytes = Buffer.from(
+    "Date,Time,Title,Room,Notes\n2027-01-12,9:00-10:00,Annual meeting,Zoom,Passcode 771204. Hearing loop on",
+  )
+  accepted(await takeSchedule(actor, eventId, { name: "programme.csv", bytes }))
+  expect(await db().meeting.findFirstOrThrow({ where: { eventId } })).toMatchObject({
+    joinPasscode: "771204",
+    note: "Hearing loop on",
+  })
+})
+
+test.each([
+  ["a hyperlink", { l: { Target: `${LINK}?pwd=AAbb11.1&from=addon` } }],
+  ["a formula", { f: `HYPERLINK("${LINK}?pwd=AAbb11.1&from=addon","Click to join")` }],
+])("the address behind %s in a workbook is the link", async (_, linked) => {
+  const { eventId, actor } = await event()
+  const sheet = utils.aoa_to_sheet([
+    ["Date", "Time", "Title", "Teams / Zoom"],
+    ["2027-01-12", "9:00-10:00", "Annual meeting", "Click to join"],
+  ])
+  Object.assign(sheet.D2, linked)
+  const bytes = write(utils.book_new(sheet, "Programme"), { type: "buffer", bookType: "xlsx" })
+  accepted(await takeSchedule(actor, eventId, { name: "programme.xlsx", bytes }))
+  expect((await db().meeting.findFirstOrThrow({ where: { eventId } })).joinUrl).toBe(`${LINK}?pwd=AAbb11.1&from=addon`)
 })

@@ -88,3 +88,19 @@ test("refuses another's notice, a chain that is too long, and a preview that no 
   accepted(await paste("1. 张三 参加"))
   expect(codeOf(await importChain(session.organiser, { ...input, digest }, LATER))).toBe("import_changed_meanwhile")
 })
+
+test("a chain says who attends online, and a line that was imported before takes no later edit back", async () => {
+  const online = async () =>
+    (await db().participation.findMany({ where: { attendsOnline: true }, include: { person: true } }))
+      .map(({ person }) => person.name)
+      .sort()
+  const chain = "#接龙\n1. 李龚 线上参加\n2. 王伟 参加（腾讯会议）\n3. 赵四 到不了现场，线上参加\n4. 张三 现场参加"
+  accepted(await paste(chain))
+  expect(await standings()).toMatchObject({ 李龚: "attends", 王伟: "attends", 赵四: "attends", 张三: "attends" })
+  expect(await online()).toEqual(["李龚", "王伟", "赵四"].sort())
+  await db().participation.update({ where: { id: session.people.赵四 }, data: { attendsOnline: false } })
+  accepted(await paste(`${chain}\n5. 李龚 改现场参加`))
+  expect(await online()).toEqual(["王伟"])
+  accepted(await undoNewest(session.organiser, session.eventId))
+  expect(await online()).toEqual(["李龚", "王伟"].sort())
+})

@@ -144,6 +144,17 @@ test("a first notice in a group does not count as telling somebody who joins onl
   expect(lines.map(({ news }) => news.opening.forGroup).join()).not.toContain("369147")
 })
 
+test("a text for the group tells those in the room of a new passcode, and does not have it", async () => {
+  await change(session.opening, { joinUrl: LINK, joinPasscode: "2701" })
+  await publish()
+  await change(session.opening, { joinPasscode: "5566" })
+  await publish()
+  const lines = (await waitingLines(NOW)).flatMap(({ news }) => news.lines)
+  expect(new Set(lines.map(({ forGroup }) => forGroup))).toEqual(
+    new Set(["1月13日第一次全体会议的线上参会方式已更换。"]),
+  )
+})
+
 test("somebody who attends online reads which of their sessions cannot be joined", async () => {
   await change(session.opening, { joinUrl: LINK })
   await publish()

@@ -1,10 +1,12 @@
 import {
+  canJoinOnline,
   editJoinDetails,
   filledJoinDetails,
   hasJoinDetails,
   hasSameJoinDetails,
   type JoinDetails,
   type SomeJoinDetails,
+  withoutLinkPasscode,
 } from "@/lib/kernel/joining/details"
 import { extractOwnOrKnown } from "@/lib/kernel/joining/invitation"
 import { officeProfile } from "@/lib/kernel/office-profile"
@@ -17,12 +19,21 @@ type Texts = { readonly description: string; readonly note: string }
 
 /**
  * Files put the invitation to a video meeting into a description or remarks, which everybody reads here. Takes it out. `known`: the
- * details that the file gives elsewhere.
+ * details that the file gives elsewhere. `isOnline`: it says that the meeting is online, perhaps without details.
  */
-export function splitInvitation(texts: Texts, known: SomeJoinDetails = {}): Texts & { readonly joining?: JoinDetails } {
+export function splitInvitation(
+  texts: Texts,
+  known: SomeJoinDetails = {},
+  isOnline = canJoinOnline(known),
+): Texts & { readonly joining?: JoinDetails } {
   const { country } = officeProfile()
-  const alone = extractOwnOrKnown(texts.note, known, country)
-  const inDescription = extractOwnOrKnown(texts.description, alone?.details ?? known, country)
+  const alone = extractOwnOrKnown(texts.note, known, country, isOnline)
+  const inDescription = extractOwnOrKnown(
+    texts.description,
+    alone?.details ?? known,
+    country,
+    isOnline || alone !== null,
+  )
   const inNote = alone ?? (inDescription && extractOwnOrKnown(texts.note, inDescription.details, country))
   const found = [inNote, inDescription].flatMap((each) => each?.details ?? [])
   const joining = found.reduce<JoinDetails | undefined>(
@@ -54,10 +65,18 @@ export function takeInvitation(
   found: MeetingPlan | undefined,
   imported: ImportedMeeting | undefined,
   takes: (change: FieldChange) => boolean,
-): { readonly joining?: JoinDetails; readonly mark?: Pick<ImportedMeeting, "joining"> } {
+): { readonly joining?: JoinDetails; readonly mark?: Pick<ImportedMeeting, "joining" | "joiningInFile"> } {
   if (!given) return {}
-  const joining = editJoinDetails(found, filledJoinDetails(given))
+  // A file that has a new passcode may still have the old one in its link.
+  const isStale = found?.joinPasscode && withoutLinkPasscode(given.joinUrl) === found.joinUrl
+  const edit = filledJoinDetails({ ...given, ...(isStale && { joinUrl: "" }) })
+  const isRepeated =
+    found && imported?.joining === maskJoinDetails(found) && imported.joiningInFile === maskJoinDetails(given)
+  const joining = editJoinDetails(found, isRepeated ? {} : edit)
   const isByHand = found && hasJoinDetails(found) && maskJoinDetails(found) !== imported?.joining
   const stays = isByHand && !joiningChanges(found, joining).every(takes)
-  return { mark: { joining: maskJoinDetails(joining) }, ...(stays ? {} : { joining }) }
+  return {
+    mark: { joining: maskJoinDetails(joining), joiningInFile: maskJoinDetails(given) },
+    ...(stays ? {} : { joining }),
+  }
 }

@@ -21,7 +21,7 @@ const PARTS = [
 export type RowPart = (typeof PARTS)[number]
 
 /** What the newest imported schedule said of a meeting, part by part as text. A part it did not have is missing. */
-export type ImportedMeeting = Readonly<Partial<Record<RowPart | "joining", string>>>
+export type ImportedMeeting = Readonly<Partial<Record<RowPart | "joining" | "joiningInFile", string>>>
 
 export type Told = Pick<
   MeetingPlan,

@@ -10,7 +10,8 @@ import {
   pickJoinDetails,
 } from "@/lib/kernel/joining/details"
 import { extractJoinDetails, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
-import { readsAsOnline } from "@/lib/kernel/joining/words"
+import { findLinks } from "@/lib/kernel/joining/links"
+import { readsAsOnline, speaksOfOnline } from "@/lib/kernel/joining/words"
 import { officeProfile } from "@/lib/kernel/office-profile"
 import { type Cell, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { joinUrlInput } from "../../schema/joining"
@@ -26,10 +27,16 @@ function plain(cell: Cell | undefined): string {
   return text.length > LONGEST_INVITATION || saysNone(text) ? "" : text
 }
 
-/** The details in a cell that is meant for them, where digits at the start are the meeting number. */
+/** A meeting number after any words, and a code after any others: Zoom 822 3344 5566 / 909311. */
+const NUMBER_AND_CODE = /^([^\d+]{0,40}?)(\d[\d -]{7,14}\d)(?:[^\d]{0,30}?[ :：/]((?=[a-z]{0,11}\d)[a-z\d]{4,12}))?$/iu
+
+/** The details in a cell that is meant for them, where a meeting number needs no label. */
 function readJoiningCell(text: string): JoinDetails {
   const { country } = officeProfile()
-  const labelled = text.replace(/^(?=\d[\d -]{7,18}\d)/, "ID ")
+  const [, lead, number, code] = (findLinks(text).length === 0 && NUMBER_AND_CODE.exec(text)) || []
+  const labelled = number
+    ? `${lead}\nID ${number}\n${code ? `Passcode: ${code}` : ""}`
+    : text.replace(/^(?=\d[\d -]{7,18}\d)/, "ID ")
   return (extractJoinDetails(labelled, "", country) ?? readInvitation(labelled, country)).details
 }
 
@@ -78,7 +85,11 @@ export function takeJoiningCells(cells: Cells): { cells: Cells; joining?: JoinDe
   const texts = { note: plain(cells.note), description: plain(cells.description) }
   const inRoom = extractJoinDetails(plain(cells.room), "")?.details
   const own = inOwnColumns(cells)
-  const { joining: inTexts, note, description } = splitInvitation(texts, { ...inRoom, ...own })
+  const {
+    joining: inTexts,
+    note,
+    description,
+  } = splitInvitation(texts, { ...inRoom, ...own }, plain(cells.joinUrl) !== "" || speaksOfOnline(plain(cells.room)))
   const joining = pickJoinDetails({ ...inRoom, ...filledJoinDetails(inTexts ?? {}), ...own })
   if (!joinUrlInput.safeParse(joining.joinUrl).success) joining.joinUrl = ""
   if (!hasJoinDetails(joining)) return { cells }

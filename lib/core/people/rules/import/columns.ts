@@ -4,6 +4,7 @@ import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
+import { saysAway } from "@/lib/core/names/rules/behind"
 import { isHonorific, isTitle } from "@/lib/core/names/rules/latin-names"
 import { readsAsOnline } from "@/lib/kernel/joining/words"
 import { clauses } from "@/lib/kernel/listed"
@@ -105,6 +106,8 @@ const presidiumDuty: Kind<string> = {
     return inPresidium.read({ ...at, text: own.join() })
   },
 }
+
+const onlineTick = tick("needed", readsAsOnline)
 
 /** The columns of all lists of people. Each list takes those that it has fields for. */
 export const PEOPLE_COLUMNS = {
@@ -227,11 +230,16 @@ export const PEOPLE_COLUMNS = {
   attendsOnline: {
     headings: "线上参会|是否线上参会|参会方式|参加方式|参会形式|Attends online|Attending online",
     kind: {
-      ...tick("needed", readsAsOnline),
+      ...onlineTick,
+      read(at) {
+        if (!saysAway(at.text)) return onlineTick.read(at)
+        at.warn("marked_away", { annotation: at.text })
+        return undefined
+      },
       betrays: (cell: string) => readsAsOnline(cell) !== undefined,
       // 参会方式 may as well hold 出席 and 列席. A single sign is asked about.
       fits: (cell: string) => cell.length === 1 || (readsAsOnline(cell) ?? yesOrNo(cell, "needed")) !== null,
-    },
+    } satisfies Kind<boolean>,
   },
   diet: {
     headings:

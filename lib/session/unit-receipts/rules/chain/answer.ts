@@ -1,3 +1,4 @@
+import { readsAsOnline } from "@/lib/kernel/joining/words"
 import { phrases } from "@/lib/kernel/listed"
 import { type Substitute, substituteIn } from "../remarks"
 import { readReplyCell } from "../reply-cells"
@@ -5,7 +6,7 @@ import { readReplyCell } from "../reply-cells"
 /** `received`: 收到, or nothing behind the name. `unread`: the words say more, or something else, than a receipt can hold. */
 export type ChainAnswer =
   | { readonly is: "received" | "undecided" | "unread" }
-  | { readonly is: "ATTEND"; readonly remark: string }
+  | { readonly is: "ATTEND"; readonly remark: string; readonly attendsOnline?: boolean }
   | { readonly is: "LEAVE"; readonly reason: string }
   | { readonly is: "SUBSTITUTE"; readonly substitute: Substitute }
 
@@ -67,6 +68,16 @@ function leaveIn(clauses: readonly string[]): ChainAnswer {
   return LIMITS_LEAVE.test(reason) ? { is: "unread" } : { is: "LEAVE", reason }
 }
 
+const NOT_IN_ROOM = /^(?:到不了|去不了|(?:不能|无法)到)现场$/u
+
+/** Whether an answer that says nothing else is for online or for the room: 线上参加, 参加（腾讯会议）, 改现场参加. */
+function readWayOfAttending(clauses: readonly string[]): boolean | undefined {
+  const ways = clauses
+    .filter((clause) => asCell(clause)?.answer !== "ATTEND" && !NOT_IN_ROOM.test(clause))
+    .map((clause) => readsAsOnline(clause.replace(/^改为?/u, "")))
+  return new Set(ways).size === 1 ? ways[0] : undefined
+}
+
 /** What stands behind the name in an entry. `posts`: as for `substituteIn`. */
 export function readChainAnswer(words: string, posts: ReadonlyMap<string, string>): ChainAnswer {
   const clauses = words
@@ -76,6 +87,8 @@ export function readChainAnswer(words: string, posts: ReadonlyMap<string, string
   const [first, ...rest] = clauses
   if (first === undefined) return { is: "received" }
   if (clauses.every((clause) => /^(?:待定|暂?不确定|未定)$/u.test(clause))) return { is: "undecided" }
+  const attendsOnline = readWayOfAttending(clauses)
+  if (attendsOnline !== undefined) return { is: "ATTEND", remark: "", attendsOnline }
   if (asCell(first)?.answer === "ATTEND")
     return rest.every((clause) => COMES_LATE.test(clause))
       ? { is: "ATTEND", remark: phrases(rest, "zh-CN") }

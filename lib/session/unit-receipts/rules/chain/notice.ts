@@ -9,6 +9,7 @@ export type ChainPerson = KnownPerson & {
   readonly category: string
   readonly isAsked: boolean
   readonly awaitsName?: boolean
+  readonly attendsOnline?: boolean
   readonly hasRead: boolean
   readonly presenceId: string | null
   readonly answer: AnswerState
@@ -32,4 +33,6 @@ export type ChainWrite = {
   readonly participationId: string
   readonly fields: AnswerFields | null
   readonly replaces: string | null
+  /** Set if the answer changes it. */
+  readonly attendsOnline?: boolean
 }

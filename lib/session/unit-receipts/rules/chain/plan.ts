@@ -135,6 +135,22 @@ function writeOf(read: Read, notice: ChainNotice): ChainWrite | undefined {
   return { ...write, fields }
 }
 
+/** Adds a change between online and the room, unless an earlier import had the same line. */
+function writeWithWay(read: Read, notice: ChainNotice): ChainWrite | undefined {
+  const write = writeOf(read, notice)
+  const { row, person, answer } = read
+  const attendsOnline = answer.is === "ATTEND" ? answer.attendsOnline : undefined
+  if (attendsOnline === undefined || attendsOnline === Boolean(person.attendsOnline)) return write
+  if (row.isStopped || notice.wasImported?.(row)) return write
+  const way = (isOnline: boolean): Shown => wordOf(isOnline ? "online" : "inPerson")
+  row.show("answer", [way(attendsOnline)])
+  if (row.status !== "create")
+    row.settle("update", [
+      { label: { word: "unitReceipts.fields.answer" }, from: way(!attendsOnline), to: way(attendsOnline) },
+    ])
+  return { participationId: person.id, fields: null, replaces: person.presenceId, ...write, attendsOnline }
+}
+
 /** Of a person's entries the last stands, but 收到 takes no answer back. */
 function standingRead(own: readonly Read[]): Read | undefined {
   const standing = own.findLast(({ answer }) => answer.is !== "received") ?? own.at(-1)
@@ -188,5 +204,5 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
   }
   const reads = rows.filter((row) => !row.isStopped && isFirstOfItsText(row, seen)).flatMap((row) => readRow(row) ?? [])
   const standing = [...groupedBy(reads, ({ person }) => person).values()].flatMap((own) => standingRead(own) ?? [])
-  return { writes: standing.flatMap((read) => writeOf(read, notice) ?? []), notes: [] }
+  return { writes: standing.flatMap((read) => writeWithWay(read, notice) ?? []), notes: [] }
 }
