@@ -2,7 +2,7 @@ import { phrases, withRemark } from "../listed"
 import { type Code, chooseCodes, digitsOf, findCodes, splitPhrases } from "./codes"
 import { canJoinOnline, JOIN_LIMITS, type JoinDetails, type SomeJoinDetails } from "./details"
 import { findJottedPasscode } from "./jotted"
-import { chooseJoinLinks, classifyLink, findLinks } from "./links"
+import { chooseJoinLinks, classifyLink, findLinks, replaceLinks } from "./links"
 import { findService, speaksOfOnline } from "./words"
 
 export const LONGEST_INVITATION = 20_000
@@ -27,7 +27,7 @@ export function readInvitation(text: string, country = ""): Invitation {
 
 /** Without a link, only its name says which app to open. It goes behind the number. */
 function withService(details: JoinDetails, text: string): JoinDetails {
-  const service = details.joinNumber && findService(text)
+  const service = details.joinNumber && findService(replaceLinks(text, ""))
   if (!service) return details
   return {
     ...details,
