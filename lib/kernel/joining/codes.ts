@@ -12,20 +12,27 @@ export type Code = { readonly kind: Kind; readonly value: string; readonly phras
 const LONGEST_PHRASE = 300
 
 const NUMBER_LABEL = /\bID\b|(?:meeting|webinar) (?:number|no\b)|access code|会议(?:号|号码|编号)?$|入会号/i
-const PASSCODE_WORDS = `(?:(?:zoom|teams|webex|腾讯会议) ?)?(?:numeric )?(?:(?:meeting|webinar|event) )?(?:pass(?:code|word)|pwd?\\b)|(?:会议|入会|参会)?(?:密码|口令)`
+const PASSCODE_WORDS = `(?:new )?(?:(?:zoom|teams|webex|腾讯会议) ?)?(?:numeric )?(?:(?:meeting|webinar|event) )?(?:pass(?:code|word)|pwd?\\b)|(?:zoom|teams|webex) code|新?(?:会议|入会|参会)?(?:密码|口令)`
 const PASSCODE = new RegExp(
   String.raw`^(?:the )?(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d)|(?: is | ?[=–-] | |[是为] ?)(?=\S*\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
   "iu",
 )
+/** The words between "passcode" and the code in a sentence. */
+const LINKING = String.raw`(?:[ :：=–-]|\b(?:is|now|has|been|changed|to|will|be)\b|[已现更改换变为是成]){0,12}`
+const CODE_IN_SENTENCE = String.raw`(?!20\d\d\b)(?=[a-z]{0,11}\d)[a-z\d]{4,12}`
+/** "Please note that the passcode has changed to 778899", 密码改为6644 */
+const SENTENCE = new RegExp(String.raw`(?:${PASSCODE_WORDS})${LINKING}(${CODE_IN_SENTENCE})(?![\w:/-])`, "iu")
+/** These passwords are meant for everybody in the room. */
+const OF_THE_ROOM = /wi-?fi|wlan|\bdoor\b|无线|网络|门禁/iu
 const NUMBER = /^([^\d+]{1,40}?)[:： ]*(\d[\d -]{7,18}\d)\.?$/u
 const SERVICE_NUMBER = new RegExp(String.raw`^(?:(?:${VIDEO_SERVICES})[:： ]*)?(\d[\d -]{7,18}\d)$`, "iu")
 const LABELLED_WORD = /^[^\d:：]{1,30}[:：] ?([!-~]{4,64})$/u
 const PHONE_CODE = /^[^\d+]{1,40}\d[\d ]{3,20}#$|^PIN[:：]? ?\d[\d ]{3,20}$/u
 /** An international number, or a national one that dials a code after commas. A label or its country may come first. */
 const PHONE = /^(?:[^\d+:：]{1,30}[:：] ?)?((?:\([A-Z]{2}\) ?)?(?:\+\d[\d ().-]{6}|[\d ().-]{7,20},,\d).*)$/u
-/** Chinese punctuation, the place before a passcode that follows a number or a clause, and the end of a passcode of digits in a sentence. */
+/** Chinese punctuation, the place before a passcode that follows a number or a clause, and the end of a passcode in a sentence. */
 const PHRASE_END = new RegExp(
-  String.raw`[，。；]|(?:(?<=\d)[,;/]?|[,;.]) (?=(?:the )?${PASSCODE_WORDS})|(?<=pass(?:code|word)(?::| is)? \d{3,20})[.,;](?: |$)`,
+  String.raw`[，。；]|(?:(?<=\d)[,;/]?|[,;.]) (?=(?:the )?${PASSCODE_WORDS})|[.,;](?<=(?:${PASSCODE_WORDS})${LINKING}(?:\d{3,20}|${CODE_IN_SENTENCE}).)(?: |$)`,
   "iu",
 )
 
@@ -54,7 +61,7 @@ function classify(phrase: string, link: string, previous: Kind | undefined): Pic
   if (phrase.length > LONGEST_PHRASE) return null
   const [, phone] = PHONE.exec(phrase) ?? []
   if (phone) return { kind: "phone", value: phone }
-  const [, passcode] = PASSCODE.exec(phrase) ?? []
+  const [, passcode] = PASSCODE.exec(phrase) ?? (OF_THE_ROOM.test(phrase) ? null : SENTENCE.exec(phrase)) ?? []
   if (passcode) return { kind: "passcode", value: passcode }
   if (PHONE_CODE.test(phrase)) return { kind: "phoneCode", value: phrase }
   const [, label = "", number] = NUMBER.exec(phrase) ?? []

@@ -3,7 +3,7 @@ export const VIDEO_SERVICES =
   "microsoft teams|teams|zoom|webex|google meet|skype|jitsi|腾讯会议|钉钉|飞书|企业微信|企微|welink|华为云会议|小鱼易连|好视通"
 
 const ONLINE = new RegExp(
-  `^(?:(?:(?:attend|join)(?:s|ing)? )?(?:(?:via |on |by )?(?:${VIDEO_SERVICES})|online|virtual(?:ly)?|remote(?:ly)?)(?: only)?|仅?(?:线上|网上|在线|远程|视频)(?:参[会加训])?)$`,
+  `^(?:(?:(?:attend|join)(?:s|ing)? )?(?:(?:via |on |by )?(?:${VIDEO_SERVICES})|online|virtual(?:ly)?|remote(?:ly)?)(?: only)?|仅?(?:线上|网上|在线|远程|视频))(?:参[会加训])?$`,
   "iu",
 )
 const IN_PERSON = /^(?:in.person|on.?site|现场|线下)(?:参[会加])?$/i

@@ -104,3 +104,11 @@ test("a chain says who attends online, and a line that was imported before takes
   accepted(await undoNewest(session.organiser, session.eventId))
   expect(await online()).toEqual(["李龚", "王伟"].sort())
 })
+
+test("an answer that is not understood can be entered as attending online, and all who attend are counted", async () => {
+  const chain = "#接龙\n1. 李龚 腾讯会议参加\n2. 王伟 现场参加\n3. 赵四 在外地，视频参会"
+  expect(chainCounts(await preview(inputOf(chain)))).toMatchObject({ attend: 2, waiting: 1 })
+  accepted(await paste(chain, ["chainOnline"]))
+  const online = await db().participation.findMany({ where: { attendsOnline: true } })
+  expect(online.map(({ id }) => id).sort()).toEqual([session.people.李龚, session.people.赵四].sort())
+})

@@ -11,7 +11,7 @@ export function chainCounts({ tables, counts }: Pick<Preview, "tables" | "counts
   const countOf = (value: string): number =>
     answers.filter((shown) => typeof shown === "object" && "word" in shown && shown.word.endsWith(`.${value}`)).length
   return {
-    attend: countOf("ATTEND"),
+    attend: countOf("ATTEND") + countOf("online") + countOf("inPerson"),
     leave: countOf("LEAVE"),
     substitute: countOf("SUBSTITUTE"),
     knows: countOf("knows"),

@@ -73,7 +73,7 @@ function fieldsOf({ row, person, words, answer }: Read, notice: ChainNotice): An
         key: keyOf("answer", notice, row),
         code: "chain_answer",
         data: { value: row.values.entry ?? "", name: person.name },
-        options: plainOptions("chainAttends", "chainLeave", "chainKnows"),
+        options: plainOptions("chainAttends", "chainOnline", "chainLeave", "chainKnows"),
       })
       if (meant === undefined) return undefined
       return meant === "chainKnows"
@@ -139,11 +139,12 @@ function writeOf(read: Read, notice: ChainNotice): ChainWrite | undefined {
 function writeWithWay(read: Read, notice: ChainNotice): ChainWrite | undefined {
   const write = writeOf(read, notice)
   const { row, person, answer } = read
-  const attendsOnline = answer.is === "ATTEND" ? answer.attendsOnline : undefined
-  if (attendsOnline === undefined || attendsOnline === Boolean(person.attendsOnline)) return write
-  if (row.isStopped || notice.wasImported?.(row)) return write
+  const isChosen = answer.is === "unread" && row.source.doubts.given(keyOf("answer", notice, row)) === "chainOnline"
+  const attendsOnline = answer.is === "ATTEND" ? answer.attendsOnline : isChosen || undefined
+  if (attendsOnline === undefined || row.isStopped || notice.wasImported?.(row)) return write
   const way = (isOnline: boolean): Shown => wordOf(isOnline ? "online" : "inPerson")
   row.show("answer", [way(attendsOnline)])
+  if (attendsOnline === Boolean(person.attendsOnline)) return write
   if (row.status !== "create")
     row.settle("update", [
       { label: { word: "unitReceipts.fields.answer" }, from: way(!attendsOnline), to: way(attendsOnline) },
