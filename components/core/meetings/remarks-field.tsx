@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { type ComponentProps, type ReactElement, useState } from "react"
 import { TextAreaField } from "@/components/ui/field"
 import {
+  canJoinOnline,
   editJoinDetails,
   filledJoinDetails,
   type JoinDetails,
@@ -21,8 +22,10 @@ type Props = Pick<ComponentProps<typeof TextAreaField>, "label" | "hint" | "erro
 export function RemarksField({ value, onChange, hint, ...field }: Props): ReactElement {
   const t = useTranslations("joining")
   const [hasMoved, setHasMoved] = useState(false)
-  const move = (text: string, joinUrl: string): boolean => {
-    const found = text.length <= LONGEST_INVITATION && extractJoinDetails(text, joinUrl, officeProfile().country)
+  const move = (text: string, known: SomeJoinDetails): boolean => {
+    const found =
+      text.length <= LONGEST_INVITATION &&
+      extractJoinDetails(text, known.joinUrl ?? "", officeProfile().country, canJoinOnline(known), known.joinDialIn)
     if (!found) return false
     onChange({ ...editJoinDetails(value, filledJoinDetails(found.details)), note: found.rest })
     setHasMoved(true)
@@ -37,10 +40,10 @@ export function RemarksField({ value, onChange, hint, ...field }: Props): ReactE
       onPaste={(event) => {
         const { selectionStart, selectionEnd } = event.currentTarget
         const pasted = event.clipboardData.getData("text")
-        if (move(value.note.slice(0, selectionStart) + pasted + value.note.slice(selectionEnd), ""))
+        if (move(value.note.slice(0, selectionStart) + pasted + value.note.slice(selectionEnd), {}))
           event.preventDefault()
       }}
-      onBlur={() => move(value.note, value.joinUrl ?? "")}
+      onBlur={() => move(value.note, value)}
     />
   )
 }

@@ -23,7 +23,7 @@ const CODE_IN_SENTENCE = String.raw`(?!20\d\d\b)(?=[a-z]{0,11}\d)[a-z\d]{4,12}`
 /** "Please note that the passcode has changed to 778899", 密码改为6644 */
 const SENTENCE = new RegExp(String.raw`(?:${PASSCODE_WORDS})${LINKING}(${CODE_IN_SENTENCE})(?![\w:/-])`, "iu")
 /** These passwords are meant for everybody in the room. */
-const OF_THE_ROOM = /wi-?fi|wlan|\bdoor\b|无线|网络|门禁/iu
+export const OF_THE_ROOM = /wi-?fi|wlan|\bdoor\b|无线|网络|门禁/iu
 const NUMBER = /^([^\d+]{1,40}?)[:： ]*(\d[\d -]{7,18}\d)\.?$/u
 const SERVICE_NUMBER = new RegExp(String.raw`^(?:(?:${VIDEO_SERVICES})[:： ]*)?(\d[\d -]{7,18}\d)$`, "iu")
 const LABELLED_WORD = /^[^\d:：]{1,30}[:：] ?([!-~]{4,64})$/u

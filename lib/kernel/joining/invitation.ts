@@ -1,7 +1,7 @@
 import { phrases, withRemark } from "../listed"
 import { type Code, chooseCodes, digitsOf, findCodes, splitPhrases } from "./codes"
-import { canJoinOnline, JOIN_LIMITS, type JoinDetails, type SomeJoinDetails } from "./details"
-import { findJottedPasscode } from "./jotted"
+import { canJoinOnline, JOIN_LIMITS, type JoinDetails, pickJoinDetails, type SomeJoinDetails } from "./details"
+import { findJottedPasscode, takeStrayCodes } from "./jotted"
 import { chooseJoinLinks, classifyLink, findLinks, replaceLinks } from "./links"
 import { findService, speaksOfOnline } from "./words"
 
@@ -58,9 +58,9 @@ function givesDetailsAlone(text: string, codes: readonly Code[]): boolean {
   return has("passcode") && (has("number") || speaksOfOnline(text)) && !hasLinks
 }
 
-/** "Join the meeting now:" says nothing without its link. The sentences before it stay. */
+/** "Join the meeting now:" says nothing without its link. The sentences before it stay, and so does a label with a number, as of a room. */
 const withoutLinkLabel = (phrase: string): string =>
-  phrase.endsWith(":")
+  phrase.endsWith(":") && !/\d/.test(phrase)
     ? phrase.slice(0, Math.max(...[". ", "! ", "！"].map((end) => phrase.lastIndexOf(end))) + 1)
     : phrase
 
@@ -75,18 +75,31 @@ export const extractOwnOrKnown = (
 ): Extracted | null =>
   findOwnLink(text)
     ? extractJoinDetails(text, "", country)
-    : extractJoinDetails(text, known.joinUrl ?? "", country, isOnline)
+    : extractJoinDetails(text, known.joinUrl ?? "", country, isOnline, known.joinDialIn)
 
 /**
  * Takes the joining details out of a text that everybody reads, such as remarks. `joinUrl` is the meeting's link; without one, a link
  * to join in the text is taken. Lines without details stay as they are. Null if the text has none. `isOnline`: the meeting has a link or a number.
+ * A code without a known label goes, with its clause, to the end of the dial-in line, which is `dialIn` unless the text has one.
  */
 export function extractJoinDetails(
   text: string,
   joinUrl: string,
   country = "",
   isOnline = joinUrl !== "",
+  dialIn = "",
 ): Extracted | null {
+  const found = extractLabelled(text, joinUrl, country, isOnline)
+  if (!found && !isOnline) return null
+  const { clauses, rest } = takeStrayCodes(found?.rest ?? text)
+  if (clauses.length === 0) return found
+  const details = found?.details ?? pickJoinDetails({ joinUrl })
+  const line = details.joinDialIn || dialIn
+  const joinDialIn = [line, ...clauses.filter((clause) => !line.includes(clause))].filter(Boolean).join(" · ")
+  return { details: { ...details, joinDialIn: joinDialIn.slice(0, JOIN_LIMITS.joinDialIn) }, rest: rest.trim() }
+}
+
+function extractLabelled(text: string, joinUrl: string, country: string, isOnline: boolean): Extracted | null {
   const own = joinUrl ? "" : findOwnLink(text)
   const link = own || joinUrl
   if (!own && !isOnline && !/\d/.test(text)) return null

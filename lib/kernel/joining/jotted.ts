@@ -1,4 +1,4 @@
-import { type Code, splitPhrases } from "./codes"
+import { type Code, OF_THE_ROOM, splitPhrases } from "./codes"
 import { JOIN_LIMITS } from "./details"
 import { classifyLink, findLinks } from "./links"
 
@@ -25,4 +25,30 @@ export function findJottedPasscode(lines: readonly string[], codes: readonly Cod
       .filter((phrase) => codes.every((code) => code.phrase !== phrase))
       .map((phrase) => ({ kind: "passcode", value: phrase.replace(/^[(（](.*)[)）]$/, "$1"), phrase, line }))
   return [...findIn(linkLine, CODE), ...findIn(linkLine + 1, BARE_CODE)].slice(0, 1)
+}
+
+/** Six digits that are no amount, or any code-like word that its clause calls a key or a code. */
+const STRAY = new RegExp(
+  String.raw`(?<![\p{Sc}=#])${word(String.raw`\d{6}`)}(?! ?[元万人%])|(?:\b(?:key|(?<!(?:post|zip|dress|course|cost|budget) )code|pin)\b|(?<!号|编|代)[码钥])[^\d]{0,12}?${word(String.raw`(?=[a-z]{0,9}\d)[a-z\d]{4,10}`)}`,
+  "iu",
+)
+const CLAUSE_END = /(?<=[，。；]|[.,;!] )/u
+
+/** Takes out of an online meeting's remarks every clause that still has a code in it, whatever its words. */
+export function takeStrayCodes(text: string): { clauses: string[]; rest: string } {
+  const isStray = (clause: string): boolean =>
+    clause.length <= JOIN_LIMITS.joinPasscode &&
+    STRAY.test(clause) &&
+    !OF_THE_ROOM.test(clause) &&
+    findLinks(clause).length === 0
+  const trimmed = (clause: string): string => clause.trim().replace(/[，；,;]$/u, "")
+  const clauses: string[] = []
+  const lines = text.split("\n").flatMap((line) => {
+    const all = line.split(CLAUSE_END)
+    const strays = all.filter(isStray)
+    if (strays.length === 0) return [line]
+    clauses.push(...strays.map((clause) => trimmed(clause).replace(/[.。]$/u, "")))
+    return trimmed(all.filter((clause) => !strays.includes(clause)).join("")) || []
+  })
+  return { clauses, rest: lines.join("\n") }
 }

@@ -17,5 +17,9 @@ export function moveJoinDetails(
   if (!isOwn) return { text, details }
   if (isNewer) return { text: found.rest, details: editJoinDetails(details, filledJoinDetails(found.details)) }
   const agrees = ["", found.details.joinPasscode].includes(details.joinPasscode)
-  return { text: found.rest, details: agrees ? { ...found.details, ...filledJoinDetails(details) } : details }
+  const { joinDialIn } = found.details.joinDialIn.startsWith(details.joinDialIn) ? found.details : details
+  return {
+    text: found.rest,
+    details: agrees ? { ...found.details, ...filledJoinDetails(details), joinDialIn } : details,
+  }
 }

@@ -193,6 +193,33 @@ test.each([
   expect(found).toMatchObject({ details: { joinPasscode }, rest })
 })
 
+test.each([
+  ["Host key 654321", "Host key 654321", ""],
+  ["Bring the budget. To get in type 482913. Lunch after.", "To get in type 482913", "Bring the budget. Lunch after."],
+  ["请提前入会，主持人密钥 8821，请带材料", "主持人密钥 8821", "请提前入会，请带材料"],
+  ["Waiting room PIN is Ab12cd", "Waiting room PIN is Ab12cd", ""],
+])("the code in %j joins the dial-in line, whatever its words", (note, clause, rest) => {
+  const found = extractJoinDetails(note, URL, "", true, "+44 20 7946 0321")
+  expect(found).toMatchObject({ details: { joinPasscode: "", joinDialIn: `+44 20 7946 0321 · ${clause}` }, rest })
+  expect(extractJoinDetails(note, "")).toBeNull()
+})
+
+test.each([
+  "Budget £150000",
+  "预算 150000 元",
+  "Door code 482913",
+  "Course code CS1010",
+  "Ring 01632 960123",
+  "联系电话号码 8821",
+  "Papers: https://example.org/papers?id=482913",
+])("%j stays in the remarks of an online meeting", (note) => {
+  expect(extractJoinDetails(note, URL)).toBeNull()
+})
+
+test("a room before the link stays in the remarks", () => {
+  expect(extractJoinDetails("Room 4 or online: https://us02web.zoom.us/j/84599887766", "").rest).toMatch(/^Room 4/)
+})
+
 test("remarks of a meeting without a link stay as they are", () => {
   expect(extractJoinDetails("Password: 1234", "")).toBeNull()
   expect(extractJoinDetails("无线网络 huiyi，密码 12345678", "")).toBeNull()

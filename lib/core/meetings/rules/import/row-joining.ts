@@ -91,6 +91,7 @@ export function takeJoiningCells(cells: Cells): { cells: Cells; joining?: JoinDe
     description,
   } = splitInvitation(texts, { ...inRoom, ...own }, plain(cells.joinUrl) !== "" || speaksOfOnline(plain(cells.room)))
   const joining = pickJoinDetails({ ...inRoom, ...filledJoinDetails(inTexts ?? {}), ...own })
+  if (inTexts?.joinDialIn.startsWith(joining.joinDialIn)) joining.joinDialIn = inTexts.joinDialIn
   if (!joinUrlInput.safeParse(joining.joinUrl).success) joining.joinUrl = ""
   if (!hasJoinDetails(joining)) return { cells }
   const rest = inTexts && { ...(texts.note && { note }), ...(texts.description && { description }) }
