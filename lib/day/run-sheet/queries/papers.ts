@@ -1,7 +1,7 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
-import { isReportOutdated, type NamingReport } from "@/lib/session/documents/queries/report-digest"
+import { emptyReport, isReportOutdated, type NamingReport } from "@/lib/session/documents/queries/report-digest"
 import { localeOfPrint, newestPrints } from "@/lib/session/documents/rules/printed/reports"
 import type { FindOutdatedReports, OutdatedReport } from "@/lib/session/documents/schema/printed-reports"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
@@ -20,17 +20,19 @@ export function buildRunPaper(
   sheet: RunContent,
   context: SheetContext,
   locale: Locale,
+  isReplacement: boolean,
 ): NamingReport | null {
   const t = wordsFor(locale, "live")
   const blocks = runPaperBlocks(paper, sheet, context, t, locale)
-  if (blocks.length === 0) return null
+  const title = `${context.meeting.title} ${t(`papers.${paper}`)}`
+  if (blocks.length === 0) return isReplacement ? emptyReport(title, locale) : null
   const gaps = (paper === "script" ? scriptGaps(sheet, context) : []).map((gap) =>
     asPaperGap(gap, context, wordsFor(locale, "runSheet"), locale),
   )
   const report = {
     blocks,
     gaps,
-    title: `${context.meeting.title} ${t(`papers.${paper}`)}`,
+    title,
     subtitle: paperLead(sheet, context, t, locale),
     landscape: paper === "sheet",
   }
@@ -47,7 +49,7 @@ export const findOutdatedRunPapers: FindOutdatedReports = async (actor, event, p
     const { id, title } = found.context.meeting
     for (const paper of RUN_PAPERS) {
       const print = own.find(({ kind }) => kind === kindOfPaper(paper))
-      const today = print && buildRunPaper(paper, found.sheet, found.context, localeOfPrint(print))
+      const today = print && buildRunPaper(paper, found.sheet, found.context, localeOfPrint(print), true)
       if (today && (await isReportOutdated(print, today))) outdated.push({ kind: print.kind, meeting: { id, title } })
     }
   }

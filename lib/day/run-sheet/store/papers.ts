@@ -15,19 +15,25 @@ import { paperMark } from "../rules/fields"
 import { kindOfPaper } from "../rules/printed"
 import type { runPaperInput } from "../schema"
 
+/** `isReplacement`: for an outdated print, which is replaced even if nothing is left of it. */
+type RunPaperRequest = z.output<typeof runPaperInput> & {
+  readonly isForArchive?: boolean
+  readonly isReplacement?: boolean
+}
+
 /**
  * A paper of a run sheet, marked as a draft unless the meeting is published as it stands. A script with gaps is a draft too.
  * Records the print, unless it is a copy for the archive. Refuses nothing_to_print.
  */
 export async function printRunSheet(
   actor: UserActor,
-  { paper, format, isForArchive, ...input }: z.output<typeof runPaperInput> & { readonly isForArchive?: boolean },
+  { paper, format, isForArchive, isReplacement = false, ...input }: RunPaperRequest,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await runSheetFor(actor, input)
   if (!found?.sheet) return refuse({ code: "nothing_to_print" })
   const { sheet, context } = found
-  const built = buildRunPaper(paper, sheet, context, when.locale)
+  const built = buildRunPaper(paper, sheet, context, when.locale, isReplacement)
   if (!built) return refuse({ code: "nothing_to_print" })
   const report = { ...built.report, mark: found.unpublished ? wordsFor(when.locale, "live")("draft") : "" }
   const given = { report, format, people: built.people }

@@ -52,10 +52,8 @@ export async function cateringPlan(
 
 async function isListOutdated(print: ReportPrint, found: PlanToPrint, meetingId: string): Promise<boolean> {
   const people = await loadDiners(found.access.event.id, meetingId)
-  return isReportOutdated(
-    print,
-    buildCateringReport(found, meetingId, people, localeOfPrint(print), formatOfPrint(print)),
-  )
+  const today = buildCateringReport(found, meetingId, people, localeOfPrint(print), formatOfPrint(print))
+  return today !== null && isReportOutdated(print, today)
 }
 
 /** A list from a published version is compared with the newest version, and any other with the draft. */

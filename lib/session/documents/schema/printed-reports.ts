@@ -26,5 +26,4 @@ export type FindOutdatedReports = (
   actor: Actor,
   event: EventHead,
   prints: readonly ReportPrint[],
-  now: Date,
 ) => Promise<OutdatedReport[]>

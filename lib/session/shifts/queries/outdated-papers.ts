@@ -1,4 +1,3 @@
-import { officeLocale } from "@/lib/kernel/office-profile"
 import { isReportOutdated } from "@/lib/session/documents/queries/report-digest"
 import { findOutdatedPages, localeOfPrint } from "@/lib/session/documents/rules/printed/reports"
 import type { FindOutdatedReports } from "@/lib/session/documents/schema/printed-reports"
@@ -10,27 +9,20 @@ import { loadRotaReport, loadShiftSheets } from "./papers"
 
 export const findOutdatedRota: FindOutdatedReports = async (actor, event, [print]) => {
   if (!print || !mayReadTasks(actor)) return []
-  const today = await loadRotaReport(event, localeOfPrint(print), "pdf")
-  return (await isReportOutdated(print, today)) ? [{ kind: "rota" }] : []
+  const today = await loadRotaReport(event, localeOfPrint(print), "pdf", true)
+  return today && (await isReportOutdated(print, today)) ? [{ kind: "rota" }] : []
 }
 
 export const findOutdatedShiftSheets: FindOutdatedReports = async (actor, event, prints) => {
   if (!mayReadTasks(actor)) return []
   const { inLanguage } = await loadShiftSheets(event)
-  const { ids } = inLanguage(officeLocale())
-  return findOutdatedPages("shift-sheets", prints, (print) => inLanguage(localeOfPrint(print)), ids)
+  return findOutdatedPages("shift-sheets", prints, (print) => inLanguage(localeOfPrint(print)))
 }
 
 /** A notebook leaves out duties that are over. It is compared as of its time of printing, so that time alone outdates none. */
-export const findOutdatedNotebooks: FindOutdatedReports = async (actor, event, prints, now) => {
+export const findOutdatedNotebooks: FindOutdatedReports = async (actor, event, prints) => {
   if (!mayReadTasks(actor)) return []
   const [{ tasks }, dutiesAt] = await Promise.all([taskPageData(event.id), loadTimedDuties(event.id)])
   const { at } = await loadNotebooks(event, tasks, dutiesAt)
-  const { ids } = at({ now, locale: officeLocale() })
-  return findOutdatedPages(
-    "notebooks",
-    prints,
-    (print) => at({ now: print.createdAt, locale: localeOfPrint(print) }),
-    ids,
-  )
+  return findOutdatedPages("notebooks", prints, (print) => at({ now: print.createdAt, locale: localeOfPrint(print) }))
 }

@@ -2,23 +2,24 @@ import { loadBranding } from "@/lib/core/branding/queries"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
-import type { NamingReport } from "@/lib/session/documents/queries/report-digest"
+import { emptyReport, type NamingReport } from "@/lib/session/documents/queries/report-digest"
 import type { PersonalReport, ReportFormat } from "@/lib/session/documents/schema/report"
 import { loadPublishedToDo } from "@/lib/session/tasks/queries/own-sheet"
 import { hasHolder } from "../rules/conflicts"
 import { type PersonalSheet, rotaTables, sheetBlocks, wallBlocks } from "../rules/papers"
 import { holderIdsOf, loadRota } from "./rota"
 
-/** The rota for the wall. Null without shifts. Callers check permissions. */
+/** The rota for the wall. Null without shifts, unless it `isReplacement` for a printed one. Callers check permissions. */
 export async function loadRotaReport(
   event: EventHead,
   locale: Locale,
   format: ReportFormat,
+  isReplacement: boolean,
 ): Promise<NamingReport | null> {
   const { shifts: all, nameOf } = await loadRota(event)
   const shifts = all.filter(({ cancelled }) => !cancelled)
-  if (shifts.length === 0) return null
   const t = wordsFor(locale, "shiftPapers")
+  if (shifts.length === 0) return isReplacement ? emptyReport(t("paper.rota"), locale) : null
   const tables = rotaTables(shifts, { t, locale, zone: event.zone, nameOf })
   const blocks = format === "xlsx" ? tables : wallBlocks(tables)
   const report = { title: t("paper.rota"), subtitle: event.title, blocks, landscape: true, headsSheets: true }

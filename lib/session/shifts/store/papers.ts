@@ -2,7 +2,7 @@ import type { z } from "zod"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
-import { loadReportDigest } from "@/lib/session/documents/queries/report-digest"
+import { loadReportDigest, reportOfPages } from "@/lib/session/documents/queries/report-digest"
 import { reportContents, selectPages } from "@/lib/session/documents/rules/printed/reports"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
@@ -19,10 +19,11 @@ export const printTasksWithDuties = (
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> => printTasks(actor, input, when, loadTimedDuties)
 
-/** `replaces`: the people whose sheets are outdated. */
+/** `replaces`: the people whose sheets are outdated. `isReplacement`: for an outdated rota. */
 type ShiftPaperRequest = z.output<typeof shiftPaperInput> & {
   readonly replaces?: readonly string[]
   readonly isForArchive?: boolean
+  readonly isReplacement?: boolean
 }
 
 /**
@@ -31,7 +32,7 @@ type ShiftPaperRequest = z.output<typeof shiftPaperInput> & {
  */
 export async function printShifts(
   actor: UserActor,
-  { eventId, paper, format, isForArchive, ...wanted }: ShiftPaperRequest,
+  { eventId, paper, format, isForArchive, isReplacement = false, ...wanted }: ShiftPaperRequest,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const access = await eventFor(actor, eventId)
@@ -39,7 +40,7 @@ export async function printShifts(
   const { event } = access
   const { locale } = when
   if (paper === "rota") {
-    const rota = await loadRotaReport(event, locale, format)
+    const rota = await loadRotaReport(event, locale, format, isReplacement)
     if (!rota) return refuse({ code: "nothing_to_print" })
     if (format === "xlsx" || isForArchive) return handOutReport(actor, event, { ...rota, format }, when)
     const contents = reportContents(await loadReportDigest(rota, format), locale, format)
@@ -48,7 +49,8 @@ export async function printShifts(
   const sheets = await loadShiftSheets(event)
   const pages = selectPages(sheets.inLanguage(locale), locale, wanted)
   if (!pages) return refuse({ code: "nothing_to_print" })
-  const { ids, report, contents } = pages
+  const { ids, contents } = pages
+  const report = reportOfPages(pages, locale)
   const print = { kind: "shift-sheets", contents } as const
   return handOutReport(actor, event, { report, people: sheets.namedOn(ids), print }, when)
 }

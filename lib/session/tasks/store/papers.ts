@@ -6,6 +6,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { reportOfPages } from "@/lib/session/documents/queries/report-digest"
 import { selectPages } from "@/lib/session/documents/rules/printed/reports"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
@@ -42,7 +43,8 @@ async function printNotebooks(
   const { at, people, cardTasks } = await loadNotebooks(event, tasks, dutiesAt)
   const pages = selectPages(at(when), when.locale, wanted)
   if (!pages) return refuse({ code: "nothing_to_print" })
-  const { ids, report, contents } = pages
+  const { ids, contents } = pages
+  const report = reportOfPages(pages, when.locale)
   const printed = await handOutReport(actor, event, { report, people, print: { kind: "notebooks", contents } }, when)
   if (printed.ok) await markPrinted(cardTasks.filter(({ ownerId }) => ownerId !== null && ids.includes(ownerId)))
   return printed

@@ -43,6 +43,6 @@ export async function loadOutdatedReports(actor: Actor, eventId: string, now: Da
   )
   const outdated: OutdatedReport[] = []
   for (const [find, own] of groupedBy(inUse, ({ kind }) => FINDERS[kind]))
-    outdated.push(...(await find(actor, event, own, now)))
+    outdated.push(...(await find(actor, event, own)))
   return outdated.sort((a, b) => REPORT_KINDS.indexOf(a.kind) - REPORT_KINDS.indexOf(b.kind))
 }

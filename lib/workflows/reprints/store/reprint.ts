@@ -15,13 +15,13 @@ type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 async function reprintReport(actor: UserActor, eventId: string, outdated: OutdatedReport, when: PrintMoment): Printed {
   const { kind, meeting, version = "latest", people: replaces } = outdated
   const asked = { eventId, format: "pdf", of: "" } as const
-  if (kind === "rota") return printShifts(actor, { ...asked, paper: "rota" }, when)
+  if (kind === "rota") return printShifts(actor, { ...asked, paper: "rota", isReplacement: true }, when)
   if (kind === "shift-sheets") return printShifts(actor, { ...asked, paper: "people", replaces }, when)
   if (kind === "notebooks") return printTasksWithDuties(actor, { ...asked, paper: "notebook", replaces }, when)
   if (!meeting) return refuse({ code: "nothing_to_print" })
   if (kind === "catering") return printCateringList(actor, { ...asked, meeting: meeting.id, version }, when)
   const papers: Record<typeof kind, RunPaper> = { "run-script": "script", "run-sheet": "sheet", "run-awards": "awards" }
-  return printRunSheet(actor, { ...asked, meetingId: meeting.id, paper: papers[kind] }, when)
+  return printRunSheet(actor, { ...asked, meetingId: meeting.id, paper: papers[kind], isReplacement: true }, when)
 }
 
 /** `reprintStaleWithTasks`, with the outdated reports that this user may print. */

@@ -179,6 +179,16 @@ test("time outdates nothing, and papers of what is over or cancelled are not lis
   expect(await outdated()).toEqual(["notebooks", "rota", "shift-sheets"])
 })
 
+test("a paper of which nothing is left is outdated, until one that says so is printed", async () => {
+  const { eventId, organiser, opening: meetingId, print, outdated, when } = await makeSession()
+  for (const kind of ["rota", "run-awards", "shift-sheets"] as const) await print(kind)
+  await db().dutyShift.deleteMany()
+  await db().runSheet.update({ where: { meetingId }, data: { content: { steps: [], awards: [] } } })
+  expect(await outdated()).toEqual(["rota", "run-awards", "shift-sheets"])
+  accepted(await reprintOutdated(organiser, eventId, when()))
+  expect(await outdated()).toEqual([])
+})
+
 test("nobody learns of a paper that they may not read, or clears one that they may not print", async () => {
   const { eventId, outsider, checker, print, outdated, editEvent, when } = await makeSession()
   for (const kind of KINDS) await print(kind)

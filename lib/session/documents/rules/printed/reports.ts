@@ -41,7 +41,7 @@ export const newestPrints = <Print extends PrintedRecord>(prints: readonly Print
 const pagesDigest = ({ build }: PersonalReport, id: string): string => reportDigest(build([id]), "pdf")
 
 /**
- * The pages to print, with the record of a hash for each person. Null if there are none. `of`: one person, or "" for all.
+ * The pages to print, with the record of a hash for each person. Null if there are none, and nothing is replaced. `of`: one person, or "" for all.
  * `replaces`: the outdated pages. If one of those people has no pages any more, only a print for all can replace theirs.
  */
 export function selectPages(
@@ -52,7 +52,7 @@ export function selectPages(
   const replaced = replaces?.every((id) => personal.ids.includes(id)) ? replaces : undefined
   const wanted = of === "" ? replaced : [of]
   const ids = personal.ids.filter((id) => wanted?.includes(id) ?? true)
-  if (ids.length === 0) return null
+  if (ids.length === 0 && !replaces) return null
   const seats = ids.map((id): Sheet["seats"][number] => [id, "", "", pagesDigest(personal, id)])
   const choices: Sheet["choices"] = wanted ? { locale, part: "some" } : { locale }
   return { ids, report: personal.build(ids), contents: { format: 2, kind: "seats", section: "", seats, choices } }
@@ -61,19 +61,16 @@ export function selectPages(
 /**
  * Compares each person's pages with the newest print that had them. A print for all is also outdated by a person who has gained
  * or lost pages. `prints`: those of this kind, newest first. `reportFor`: today's report in a print's language, as of its time.
- * `printableIds`: who would get pages now. Nothing is listed that no print could replace.
  */
 export function findOutdatedPages(
   kind: ReportKind,
   prints: readonly PrintedRecord[],
   reportFor: (print: PrintedRecord) => PersonalReport,
-  printableIds: readonly string[],
 ): OutdatedReport[] {
   const differs = new Map<string, boolean>()
-  let isForAll = false
   for (const print of prints) {
     if (print.contents?.kind !== "seats") continue
-    isForAll = print.contents.choices.part === undefined
+    const isForAll = print.contents.choices.part === undefined
     const printed = new Map(print.contents.seats.map(([id, , , hash]) => [id, hash]))
     if (!isForAll && [...printed.keys()].every((id) => differs.has(id))) continue
     const report = reportFor(print)
@@ -82,7 +79,6 @@ export function findOutdatedPages(
         differs.set(id, printed.get(id) !== (report.ids.includes(id) ? pagesDigest(report, id) : undefined))
     if (isForAll) break
   }
-  const isReplaceable = (id: string): boolean => (isForAll ? printableIds.length > 0 : printableIds.includes(id))
-  const people = [...differs.keys()].filter((id) => differs.get(id) && isReplaceable(id))
+  const people = [...differs.keys()].filter((id) => differs.get(id))
   return people.length > 0 ? [{ kind, people }] : []
 }
