@@ -63,6 +63,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     onChange(edit)
   }
   const passcodeHint = beforeTyping?.joinDialIn && !details.joinDialIn ? t("dialInDropped") : undefined
+  const linkHint = beforeTyping && beforeTyping.joinUrl !== details.joinUrl ? t("linkShortened") : undefined
 
   const takeInvitation = (event: ClipboardEvent): void => {
     const text = readClipboard(event)
@@ -119,7 +120,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       {hasJoinDetails(details) || lastLink.current ? (
         <>
           <TextField {...bind("joinNumber")} />
-          <TextField {...bind("joinPasscode")} onChange={({ target }) => typePasscode(target.value)} />
+          <TextField {...bind("joinPasscode")} hint={linkHint} onChange={({ target }) => typePasscode(target.value)} />
           <TextField {...bind("joinDialIn")} error={passcodeHint} className="sm:col-span-2" />
         </>
       ) : null}

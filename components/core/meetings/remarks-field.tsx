@@ -25,7 +25,7 @@ export function RemarksField({ value, onChange, hint, ...field }: Props): ReactE
   const move = (text: string, known: SomeJoinDetails): boolean => {
     const found =
       text.length <= LONGEST_INVITATION &&
-      extractJoinDetails(text, known.joinUrl ?? "", officeProfile().country, canJoinOnline(known), known.joinDialIn)
+      extractJoinDetails(text, known.joinUrl ?? "", officeProfile().country, canJoinOnline(known), known)
     if (!found) return false
     onChange({ ...editJoinDetails(value, filledJoinDetails(found.details)), note: found.rest })
     setHasMoved(true)

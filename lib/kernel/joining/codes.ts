@@ -17,6 +17,13 @@ const PASSCODE = new RegExp(
   String.raw`^(?:the )?(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d)|(?: is | ?[=–-] | |[是为] ?)(?=\S*\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
   "iu",
 )
+/** "The passcode is below" gives none. */
+const NO_PASSCODE = String.raw`(?:above|below|attached|needed|required|optional|unchanged|same|coming|pending|private|secret|confidential|tb[acd]|none|\w+ed)\b`
+/** "Password is bluebell", "Passcode 447 190" */
+const SPOKEN = new RegExp(
+  String.raw`^(?:the )?(?:${PASSCODE_WORDS})(?:(?: is| is now) (?!${NO_PASSCODE})([a-z]{4,30})|(?: is| ?[:：=])? ?(\d{3} \d{3}))[.!]?$`,
+  "iu",
+)
 /** The words between "passcode" and the code in a sentence. */
 const LINKING = String.raw`(?:[ :：=–-]|\b(?:is|now|has|been|changed|to|will|be)\b|[已现更改换变为是成]){0,12}`
 const CODE_IN_SENTENCE = String.raw`(?!20\d\d\b)(?=[a-z]{0,11}\d)[a-z\d]{4,12}`
@@ -32,7 +39,7 @@ const PHONE_CODE = /^[^\d+]{1,40}\d[\d ]{3,20}#$|^PIN[:：]? ?\d[\d ]{3,20}$/u
 const PHONE = /^(?:[^\d+:：]{1,30}[:：] ?)?((?:\([A-Z]{2}\) ?)?(?:\+\d[\d ().-]{6}|[\d ().-]{7,20},,\d).*)$/u
 /** Chinese punctuation, the place before a passcode that follows a number or a clause, and the end of a passcode in a sentence. */
 const PHRASE_END = new RegExp(
-  String.raw`[，。；]|(?:(?<=\d)[,;/]?|[,;.]) (?=(?:the )?${PASSCODE_WORDS})|[.,;](?<=(?:${PASSCODE_WORDS})${LINKING}(?:\d{3,20}|${CODE_IN_SENTENCE}).)(?: |$)`,
+  String.raw`[，。；]|(?:(?<=\d)[,;/]?|[,;.]) (?=(?:the )?${PASSCODE_WORDS})|[.,;](?<=(?:${PASSCODE_WORDS})${LINKING}(?:\d{3,20}|${CODE_IN_SENTENCE}).)(?: |$)|[.,;](?<=(?:${PASSCODE_WORDS}) is [a-z]{4,30}.) `,
   "iu",
 )
 
@@ -62,7 +69,9 @@ function classify(phrase: string, link: string, previous: Kind | undefined): Pic
   const [, phone] = PHONE.exec(phrase) ?? []
   if (phone) return { kind: "phone", value: phone }
   const [, passcode] = PASSCODE.exec(phrase) ?? (OF_THE_ROOM.test(phrase) ? null : SENTENCE.exec(phrase)) ?? []
-  if (passcode) return { kind: "passcode", value: passcode }
+  const [, spokenWord, spokenDigits] = SPOKEN.exec(phrase) ?? []
+  const value = spokenWord ?? spokenDigits?.replace(" ", "") ?? passcode
+  if (value) return { kind: "passcode", value }
   if (PHONE_CODE.test(phrase)) return { kind: "phoneCode", value: phrase }
   const [, label = "", number] = NUMBER.exec(phrase) ?? []
   if (number && (NUMBER_LABEL.test(label) || link.includes(digitsOf(number)))) return { kind: "number", value: number }
@@ -138,7 +147,7 @@ export function chooseCodes(codes: readonly Code[], country: string): Omit<JoinD
 /** The `tel:` address of a dial-in line, with the codes that it dials; "" if it has no number. */
 export function dialAddress(line: string): string {
   const [number] = /\+?\d[\d ().-]{6,}(?:,,[\d,#*]+)?/.exec(line) ?? []
-  if (!number) return ""
+  if (!number || digitsOf(number).length < 7) return ""
   const [, pin] = (!DIALLED_CODES.test(number) && /PIN[:：]? ?(\d[\d ]*)/.exec(line)) || []
   return `tel:${(pin ? `${number},,${pin}#` : number).replace(/[ ().-]/g, "").replaceAll("#", "%23")}`
 }

@@ -75,28 +75,36 @@ export const extractOwnOrKnown = (
 ): Extracted | null =>
   findOwnLink(text)
     ? extractJoinDetails(text, "", country)
-    : extractJoinDetails(text, known.joinUrl ?? "", country, isOnline, known.joinDialIn)
+    : extractJoinDetails(text, known.joinUrl ?? "", country, isOnline, known)
 
 /**
  * Takes the joining details out of a text that everybody reads, such as remarks. `joinUrl` is the meeting's link; without one, a link
  * to join in the text is taken. Lines without details stay as they are. Null if the text has none. `isOnline`: the meeting has a link or a number.
- * A code without a known label goes, with its clause, to the end of the dial-in line, which is `dialIn` unless the text has one.
+ * Any other code is the passcode if it is called a code, or the meeting has none among its `known` details. Else it ends the dial-in line.
  */
 export function extractJoinDetails(
   text: string,
   joinUrl: string,
   country = "",
   isOnline = joinUrl !== "",
-  dialIn = "",
+  known: SomeJoinDetails = {},
 ): Extracted | null {
   const found = extractLabelled(text, joinUrl, country, isOnline)
   if (!found && !isOnline) return null
-  const { clauses, rest } = takeStrayCodes(found?.rest ?? text)
-  if (clauses.length === 0) return found
+  const { strays, rest } = takeStrayCodes(found?.rest ?? text)
+  if (strays.length === 0) return found
   const details = found?.details ?? pickJoinDetails({ joinUrl })
-  const line = details.joinDialIn || dialIn
-  const joinDialIn = [line, ...clauses.filter((clause) => !line.includes(clause))].filter(Boolean).join(" · ")
-  return { details: { ...details, joinDialIn: joinDialIn.slice(0, JOIN_LIMITS.joinDialIn) }, rest: rest.trim() }
+  const taken = details.joinPasscode
+    ? undefined
+    : strays.find(({ passcode, isHosts }) => !isHosts && (passcode || !known.joinPasscode))
+  const joinPasscode = taken ? (taken.passcode ?? taken.clause) : details.joinPasscode
+  const further = strays.filter((stray) => stray !== taken).map(({ clause }) => clause)
+  const line = details.joinDialIn || (further.length > 0 && known.joinDialIn) || ""
+  const joinDialIn = [line, ...further.filter((clause) => !line.includes(clause))].filter(Boolean).join(" · ")
+  return {
+    details: { ...details, joinPasscode, joinDialIn: joinDialIn.slice(0, JOIN_LIMITS.joinDialIn) },
+    rest: rest.trim(),
+  }
 }
 
 function extractLabelled(text: string, joinUrl: string, country: string, isOnline: boolean): Extracted | null {

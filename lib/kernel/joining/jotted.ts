@@ -27,28 +27,36 @@ export function findJottedPasscode(lines: readonly string[], codes: readonly Cod
   return [...findIn(linkLine, CODE), ...findIn(linkLine + 1, BARE_CODE)].slice(0, 1)
 }
 
-/** Six digits that are no amount, or any code-like word that its clause calls a key or a code. */
-const STRAY = new RegExp(
-  String.raw`(?<![\p{Sc}=#])${word(String.raw`\d{6}`)}(?! ?[元万人%])|(?:\b(?:key|(?<!(?:post|zip|dress|course|cost|budget) )code|pin)\b|(?<!号|编|代)[码钥])[^\d]{0,12}?${word(String.raw`(?=[a-z]{0,9}\d)[a-z\d]{4,10}`)}`,
+/** Six digits that are no amount. */
+const SIX_DIGITS = new RegExp(String.raw`(?<![\p{Sc}=#])${word(String.raw`\d{6}`)}(?! ?[元万人%])`, "iu")
+const OF_THE_CALL = "the|new|host|waiting room|meeting|call|entry|access|join(?:ing)?|for|to|is|now"
+/** A clause that only gives a code: "New code 6622", "The PIN for the call is Ab12cd", 主持人密钥 8821. */
+const ONLY_A_CODE = new RegExp(
+  String.raw`^(?:(?:(?:${OF_THE_CALL}) )*(?:key|code|pin)\b(?: (?:${OF_THE_CALL})\b)*|(?:新|主持人|入会|会议)*(?:密钥|验证码|入会码|码)[是为]?)[ :：]*(${word(String.raw`(?=[a-z]{0,9}\d)[a-z\d]{4,10}`)})$`,
   "iu",
 )
+const OF_THE_HOST = /\bhost|主持人/iu
 const CLAUSE_END = /(?<=[，。；]|[.,;!] )/u
 
-/** Takes out of an online meeting's remarks every clause that still has a code in it, whatever its words. */
-export function takeStrayCodes(text: string): { clauses: string[]; rest: string } {
-  const isStray = (clause: string): boolean =>
-    clause.length <= JOIN_LIMITS.joinPasscode &&
-    STRAY.test(clause) &&
-    !OF_THE_ROOM.test(clause) &&
-    findLinks(clause).length === 0
-  const trimmed = (clause: string): string => clause.trim().replace(/[，；,;]$/u, "")
-  const clauses: string[] = []
+/** `passcode`: the code, if its clause calls it one. `isHosts`: it makes somebody the host, and is no passcode. */
+export type StrayCode = { readonly clause: string; readonly passcode?: string; readonly isHosts: boolean }
+
+function readStrayCode(text: string): StrayCode | null {
+  const clause = text.trim().replace(/[，；。,;.!]$/u, "")
+  if (clause.length > JOIN_LIMITS.joinPasscode || OF_THE_ROOM.test(clause) || findLinks(clause).length > 0) return null
+  const [, passcode] = ONLY_A_CODE.exec(clause) ?? []
+  return passcode || SIX_DIGITS.test(clause) ? { clause, passcode, isHosts: OF_THE_HOST.test(clause) } : null
+}
+
+/** Takes out of an online meeting's remarks every clause that still has a code in it. */
+export function takeStrayCodes(text: string): { strays: StrayCode[]; rest: string } {
+  const strays: StrayCode[] = []
   const lines = text.split("\n").flatMap((line) => {
-    const all = line.split(CLAUSE_END)
-    const strays = all.filter(isStray)
-    if (strays.length === 0) return [line]
-    clauses.push(...strays.map((clause) => trimmed(clause).replace(/[.。]$/u, "")))
-    return trimmed(all.filter((clause) => !strays.includes(clause)).join("")) || []
+    const clauses = line.split(CLAUSE_END).map((clause) => ({ clause, stray: readStrayCode(clause) }))
+    if (clauses.every(({ stray }) => !stray)) return [line]
+    strays.push(...clauses.flatMap(({ stray }) => stray ?? []))
+    const left = clauses.flatMap(({ clause, stray }) => (stray ? [] : clause)).join("")
+    return left.trim().replace(/[，；,;]$/u, "") || []
   })
-  return { clauses, rest: lines.join("\n") }
+  return { strays, rest: lines.join("\n") }
 }

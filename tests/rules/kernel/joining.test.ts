@@ -193,19 +193,42 @@ test.each([
   expect(found).toMatchObject({ details: { joinPasscode }, rest })
 })
 
+const KNOWN = { joinPasscode: "550088", joinDialIn: "+44 20 7946 0321" }
+
 test.each([
   ["Host key 654321", "Host key 654321", ""],
   ["Bring the budget. To get in type 482913. Lunch after.", "To get in type 482913", "Bring the budget. Lunch after."],
   ["请提前入会，主持人密钥 8821，请带材料", "主持人密钥 8821", "请提前入会，请带材料"],
-  ["Waiting room PIN is Ab12cd", "Waiting room PIN is Ab12cd", ""],
-])("the code in %j joins the dial-in line, whatever its words", (note, clause, rest) => {
-  const found = extractJoinDetails(note, URL, "", true, "+44 20 7946 0321")
+])("the code in %j leaves the remarks, and replaces no passcode", (note, clause, rest) => {
+  const found = extractJoinDetails(note, URL, "", true, KNOWN)
   expect(found).toMatchObject({ details: { joinPasscode: "", joinDialIn: `+44 20 7946 0321 · ${clause}` }, rest })
   expect(extractJoinDetails(note, "")).toBeNull()
 })
 
 test.each([
+  ["New code 662211", "662211", ""],
+  ["The code for the call is 447190", "447190", ""],
+  ["Waiting room PIN is Ab12cd", "Ab12cd", ""],
+  ["Bring your questions. Password is bluebell", "bluebell", "Bring your questions"],
+  ["Passcode is willow. Bring lunch", "willow", "Bring lunch"],
+  ["Passcode 447 190", "447190", ""],
+])("%j gives the new passcode %j", (note, joinPasscode, rest) => {
+  const found = extractJoinDetails(note, URL, "", true, KNOWN)
+  expect(found).toMatchObject({ details: { joinPasscode, joinDialIn: "" }, rest })
+})
+
+test("six digits in any words are the passcode of a meeting that has none, and are not dialled", () => {
+  const note = "Raj and Mei: use 447190 to get in"
+  expect(extractJoinDetails(note, URL).details).toMatchObject({ joinPasscode: note, joinDialIn: "" })
+  expect(dialAddress(note)).toBe("")
+})
+
+test.each([
   "Budget £150000",
+  "Please charge travel to code 4410",
+  "Car park barrier PIN 1234",
+  "The passcode is below",
+  "A password is required",
   "预算 150000 元",
   "Door code 482913",
   "Course code CS1010",
