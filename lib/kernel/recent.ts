@@ -4,14 +4,14 @@ import { isSame } from "./same"
 /** Tests that give a running server another database raise this number. Whatever was kept before is then forgotten. */
 const shared = globalThis as typeof globalThis & { huiwuDatabaseSwaps?: number }
 
-/** A map that keeps the `size` entries used last. Whatever a process keeps of the database is kept in one of these. */
+/** A map that keeps the `size` entries used last, or as many as weigh that much. Whatever a process keeps of the database is kept in one of these. */
 export class Recent<V> {
   readonly #entries: LRUCache<string, NonNullable<V>>
   #swaps = shared.huiwuDatabaseSwaps
 
-  constructor(size: number) {
+  constructor(size: number, weigh: (value: V) => number = () => 1) {
     // With `max` the library would allocate all its entries at once.
-    this.#entries = new LRUCache({ maxSize: size, sizeCalculation: () => 1 })
+    this.#entries = new LRUCache<string, NonNullable<V>>({ maxSize: size, sizeCalculation: weigh })
   }
 
   get(key: string): V | undefined {

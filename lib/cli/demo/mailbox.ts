@@ -7,6 +7,6 @@ import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 /** Delivers the waiting mails to the demo's mailbox at once, so that their readers count as told before the next step. */
 export async function deliverMails(): Promise<void> {
   await db().outboxMessage.updateMany({ where: { sentAt: null }, data: { nextTryAt: clock.now() } })
-  await rewordOutbox(clock.now())
-  await drainOutbox(clock.now, demoTransport())
+  do await rewordOutbox(clock.now())
+  while ((await drainOutbox(clock.now, demoTransport())).sent > 0)
 }

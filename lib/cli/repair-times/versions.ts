@@ -52,12 +52,11 @@ function correctJson(value: unknown, corrections: Corrections, own?: ReadonlyMap
 /** A JSON column with times of meetings, and the condition for its rows of the event $1. */
 type Frozen = readonly [table: string, column: string, where: string]
 
-const OF_VERSIONS = `"versionId" IN (SELECT id FROM "PlanVersion" WHERE "eventId" = $1)`
+const OF_NOTICES = `"noticeId" IN (SELECT id FROM "Notice" WHERE "eventId" = $1 AND kind = 'PUBLISHED')`
 /** What participants were shown. */
 const PUBLISHED: readonly Frozen[] = [
   ["PlanVersion", "snapshot", `"eventId" = $1 AND status = 'PUBLISHED'`],
-  ["Itinerary", "entries", OF_VERSIONS],
-  ["Itinerary", "changes", OF_VERSIONS],
+  ["NoticeRecipient", "changes", OF_NOTICES],
 ]
 const INTERNAL: readonly Frozen[] = [
   ["PlanVersion", "snapshot", `"eventId" = $1 AND status <> 'PUBLISHED'`],

@@ -39,7 +39,7 @@ export const mailPayload = z.object({
       topic: z.string(),
       /** As in `handWords`. */
       answerBy: z.string().nullable(),
-      /** Milliseconds since 1970. */
+      /** Milliseconds since 1970. 0: it has no words yet, and does not leave. */
       wordedAt: z.number(),
       /** The other notices whose messages it has replaced. */
       noticeIds: z.array(z.string()).optional(),

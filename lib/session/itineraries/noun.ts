@@ -6,7 +6,7 @@ export const itineraries = {
   name: "itineraries",
   tables: itineraryTables,
   changes: [
-    { kinds: [...AWAY, "added", "moved", "relocated"], tables: "Itinerary", answeredBy: ["calendars"] },
+    { kinds: [...AWAY, "added", "moved", "relocated"], tables: "RevisedEntry", answeredBy: ["calendars"] },
     { kinds: ["regrouped"], answeredBy: ["delegation"] },
     { kinds: ["regrouped"], followedBy: "lib/workflows/publishing/store/regrouped.ts" },
     { kinds: ["removed"], tables: "NoticeRecipient", followedBy: "lib/core/undo-steps/store/remove-rows.ts" },

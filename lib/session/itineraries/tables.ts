@@ -17,8 +17,8 @@ import {
   texts,
   whole,
 } from "@/lib/kernel/tables/columns"
-import { recordTable } from "@/lib/kernel/tables/table"
-import { changesFormat, entriesFormat } from "./schema/itinerary"
+import { localTable, recordTable } from "@/lib/kernel/tables/table"
+import { changesFormat } from "./schema/itinerary"
 import { planFormat } from "./schema/plan"
 
 export const itineraryTables = {
@@ -46,17 +46,14 @@ export const itineraryTables = {
       inFile: "status = 'PUBLISHED'",
     },
   ),
-  Itinerary: recordTable(
+  RevisedEntry: localTable(
     {
-      versionId: of("PlanVersion"),
+      eventId: of("Event"),
       participationId: once("Participation"),
-      entries: prose(frozen(entriesFormat)),
-      changes: prose(frozen(changesFormat)),
+      meetingId: once("Meeting"),
+      title: prose(),
     },
-    {
-      key: ["versionId", "participationId"],
-      inFile: `"versionId" = (SELECT id FROM "PlanVersion" WHERE "eventId" = $1 AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1)`,
-    },
+    { key: ["participationId", "meetingId"], internal: "startsAt endsAt revision" },
   ),
   /** A person's copy of a notice. It is declared here because it holds the changes of their itinerary. */
   NoticeRecipient: recordTable(

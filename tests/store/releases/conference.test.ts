@@ -255,8 +255,8 @@ describe.each(releasesAfter("36f3aca5a"))("the English demo of %s, with unfinish
 
   it("has them in their fields when its event file is read", () => {
     const { value } = parseEventFile(readFileSync(fileOf(release, "assembly-call.json"), "utf8"))
-    const { Meeting, PlanVersion, Itinerary } = value.tables
-    for (const copy of [Meeting[0], PlanVersion[0].snapshot.meetings[0], Itinerary[0].entries[0]])
+    const { Meeting, PlanVersion } = value.tables
+    for (const copy of [Meeting[0], PlanVersion[0].snapshot.meetings[0]])
       expect(copy).toMatchObject({ note: "Please read the accounts first.", joinPasscode: "602417" })
   })
 

@@ -68,6 +68,8 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   },
   // tests/store/veterans/veterans.test.ts checks what becomes of the tasks that had this mark.
   "0148": { "OutboxMessage.payload": MAIL_TEXT, "VeteranWish.leftOver": null },
+  // tests/store/releases/schedules.test.ts compares the stored schedules with those that are computed.
+  "0150": { "Itinerary.*": null },
 }
 
 /** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/conference.test.ts checks what they become. */

@@ -1,9 +1,10 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
+import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
-import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
+import { loadSchedules } from "@/lib/session/itineraries/queries/schedules"
 import { maySeeTrips } from "../policy"
 import { type GivenRequest, timeFields } from "../rules/form"
 import { type MeetingSlot, slotKey } from "../rules/meeting"
@@ -37,14 +38,16 @@ export async function meetingAtGoal(
   { toId, at, backAt }: Pick<Wish, "toId" | "at" | "backAt">,
 ): Promise<{ meetingId: string; originKey: string } | null> {
   const goal = await tx.place.findUniqueOrThrow({ where: { id: toId } })
-  const rows = await tx.$queryRaw<{ entries: unknown; zone: string }[]>`
-    SELECT own.entries, e.zone FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
-      JOIN "Itinerary" own ON own."participationId" = place.id AND own."versionId" = (
-        SELECT id FROM "PlanVersion" WHERE "eventId" = e.id AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1)
-    WHERE place."personId" = ${personId} AND e."archivedAt" IS NULL`
-  const thatDay = rows.flatMap(({ entries, zone }) =>
-    entriesFormat
-      .open(entries)
+  const places = await tx.participation.findMany({
+    where: { personId, event: { archivedAt: null, endsOn: { gte: dayOf(fromMinutes(at - DAY), "UTC") } } },
+    select: { id: true, event: { select: { zone: true } } },
+  })
+  const schedules = await loadSchedules(
+    tx,
+    places.map(({ id }) => id),
+  )
+  const thatDay = places.flatMap(({ id, event: { zone } }) =>
+    (schedules.get(id)?.entries ?? [])
       .filter(({ cancelled, away }) => !cancelled && !away)
       .filter(({ startsAt }) => dayOf(new Date(startsAt), zone) === dayOf(fromMinutes(at), zone))
       .map((entry) => ({ ...entry, from: toMinutes(new Date(entry.startsAt)), to: toMinutes(new Date(entry.endsAt)) }))

@@ -17,7 +17,7 @@ import { maySendNotices } from "../policy"
 import { noticeRound } from "../rules/mail-key"
 import { ownPageMark, withOwnPage } from "../rules/own-page"
 import { UNDO_SECONDS } from "../rules/retry"
-import { mailPayload } from "../schema"
+import { type MailPayload, mailPayload } from "../schema"
 import { loadOverLimit } from "./daily-limit"
 export const DELIVERY_STATES = ["waiting", "accepted", "delivered", "read", "passed", "failed"] as const
 type State = (typeof DELIVERY_STATES)[number]
@@ -36,11 +36,13 @@ export async function loadShownMessages(tx: Tx, where: Prisma.OutboxMessageWhere
   const rows = (
     await tx.outboxMessage.findMany({
       where,
-      select: { channel: true, fallback: true, failedAt: true, sentAt: true, payload: true },
+      select: { kind: true, channel: true, fallback: true, failedAt: true, sentAt: true, payload: true },
       orderBy: { number: "asc" },
     })
   ).map((row) => {
-    const mail = mailPayload.parse(row.payload)
+    const isWorded = Object(row.payload).derived?.wordedAt !== 0
+    // Thousands may have no words yet, and were written a moment ago.
+    const mail = isWorded ? mailPayload.parse(row.payload) : (row.payload as MailPayload)
     const { subject, text, short, calendar, pageOf = "", name: to } = mail
     const shortShown = short?.replaceAll(ownPageMark(pageOf), address ?? "") ?? ""
     return {
@@ -49,13 +51,18 @@ export async function loadShownMessages(tx: Tx, where: Prisma.OutboxMessageWhere
       channel: z.enum(SENDING_CHANNELS).parse(row.channel),
       name: to,
       pageOf,
+      isWorded,
       hasEntry: calendar !== undefined,
       subject: row.channel === "mail" ? subject : "",
       text: row.channel === "mail" ? withOwnPage(text, pageOf, address) : shortShown,
       segments: smsSegments(shortShown.length, sign),
     }
   })
-  const segmentsOf = (some: typeof rows): number => some.reduce((sum, row) => sum + row.segments, 0)
+  // A message that has no words yet is taken to be as long as most of the others.
+  const lengths = rows.flatMap((row) => (row.mail.short ? row.segments : [])).sort((a, b) => a - b)
+  const usual = lengths[Math.floor(lengths.length / 2)] ?? 1
+  const segmentsOf = (some: typeof rows): number =>
+    some.reduce((sum, row) => sum + (row.isWorded ? row.segments : usual), 0)
   const segments = segmentsOf(rows.filter(({ channel }) => channel === "sms"))
   const perhaps = segmentsOf(
     rows.filter(({ fallback, failedAt, sentAt }) => !failedAt && !sentAt && fallback.includes("sms")),

@@ -8,6 +8,7 @@ import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
+import { Recent } from "@/lib/kernel/recent"
 import { dayAndTime, shortDay, timeOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
@@ -47,6 +48,36 @@ export async function loadSignature(tx: Tx, event: EventHead): Promise<string[]>
 export async function loadClosing(tx: Tx, event: EventHead, locale: Locale): Promise<string[]> {
   const sender = await loadSender(tx, event)
   return [contactLine(sender, wordsFor(locale, "notices")), sender.organisation].filter(Boolean)
+}
+
+/** What is known of a derived message before it is worded. */
+export type MessageHead = Pick<ToldWords, "title" | "wantsAnswer" | "answerBy">
+
+/** Makes the payload of a derived message that the worker has yet to word. Callers check permissions. */
+export async function loadMailMarker(
+  tx: Tx,
+  { id: eventId, shortTitle: topic }: EventHead,
+): Promise<(to: Recipient, head: (locale: Locale) => MessageHead) => MailPayload> {
+  const languageOfPerson = await delegateLanguages(tx, eventId)
+  const subjects = new Recent<string>(10)
+  return ({ id, name, email, phone, route }, head) => {
+    const locale = languageOfPerson(id)
+    const { title, wantsAnswer, answerBy } = head(locale)
+    const subject =
+      subjects.get(locale + title) ??
+      subjects.set(locale + title, wordsFor(locale, "notices")("mail.subject", { event: topic, title }).slice(0, 300))
+    return {
+      eventId,
+      name,
+      subject,
+      to: email,
+      text: "",
+      pageOf: id,
+      content: { locale, title: topic, body: "" },
+      derived: { topic, answerBy: wantsAnswer ? (answerBy ?? "") : null, wordedAt: 0 },
+      ...(route.some((way) => way !== "mail") && { phone }),
+    }
+  }
 }
 
 /** Composes the mail and the short text for a person, in their language. With `wordedAt` they are marked as derived. Callers check permissions. */

@@ -6,13 +6,13 @@ const AFTER = Prisma.sql`coalesce(change->>'room', (change->>'startsAt') || (cha
 
 /**
  * SQL condition: the time or room (`codes`) of one of the person's meetings differs from what `said` answered, both now and in version
- * `upTo`. The first change since the answer holds the answered value and the last the present one, so no whole itinerary is read.
+ * `upTo`. Of the changes in their notices since the answer, the first holds the answered value and the last the present one.
  * A single move needs no comparison, which keeps large lists fast.
  */
 function differsFromAnswered(codes: readonly string[], upTo: Prisma.Sql): Prisma.Sql {
   const moves = Prisma.sql`
     SELECT own.changes, later.number, later.number <= ${upTo} AS included
-    FROM "Itinerary" own JOIN "PlanVersion" later ON later.id = own."versionId"
+    FROM "NoticeRecipient" own JOIN "Notice" told ON told.id = own."noticeId" JOIN "PlanVersion" later ON later.id = told."versionId"
     WHERE own."participationId" = said."participationId"
       AND coalesce(later.number > said."seenVersion", later."publishedAt" > said."saidAt")
       AND (${Prisma.raw(codes.map((code) => `own.changes @> '[{"code": "${code}"}]'`).join(" OR "))})`

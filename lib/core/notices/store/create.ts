@@ -102,6 +102,7 @@ export async function createNotice(
       key,
       to: [...byPerson.keys()],
       heard: news && ((id) => news.get(id)?.heard ?? []),
+      head: news && ((locale, id) => ({ ...shared(locale), wantsAnswer: !answered(id) })),
       madeBy: draft.madeBy,
       words,
       urgentBy,

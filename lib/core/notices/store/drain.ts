@@ -1,4 +1,4 @@
-import { addMinutes, max } from "date-fns"
+import { addMinutes, addSeconds, max } from "date-fns"
 import { hidePasswordLinks } from "@/lib/core/accounts/rules/password-links"
 import { linkPathsNow } from "@/lib/core/accounts/store/link-rows"
 import { passwordLinkPathNow } from "@/lib/core/accounts/store/password-link-rows"
@@ -26,11 +26,11 @@ import { channelDown, PATIENCE } from "./outage"
 import { countTrials, pauseAfterRefusals, weighRefusal } from "./refusals"
 import { giveUp, markSent } from "./settle"
 import type { TakenMessage } from "./take"
-import { heldUntil, LOCK_MINUTES, takeMessages, whileLocked } from "./take"
+import { heldUntil, LOCK_MINUTES, RENEW_SECONDS, takeMessages, whileLocked } from "./take"
 
 const MAIL_BATCH = 20
-/** A slow batch is left this long before others may take its rows. */
-const SPARE_MINUTES = 2
+/** A slow batch is put back after so many seconds, while its lock still lasts until the first renewal. */
+const BATCH_SECONDS = LOCK_MINUTES * 60 - 2 * RENEW_SECONDS
 
 const shortened = (reason: string): string => storable(reason).slice(0, 500)
 
@@ -78,7 +78,7 @@ export async function drainOutbox(
     const render =
       channel === "mail" ? await loadMailRenderer(payloads.filter((payload) => payload !== undefined)) : null
     for (const [index, row] of batch.entries()) {
-      if (clock() >= addMinutes(taken, LOCK_MINUTES - SPARE_MINUTES)) {
+      if (clock() >= addSeconds(taken, BATCH_SECONDS)) {
         await putBack(batch.slice(index), clock())
         break
       }

@@ -9,7 +9,11 @@ import { db, type Tx, transaction } from "@/lib/platform/db"
 import type { MailPayload } from "../schema"
 
 /** After this time a row locked by a dead process can be sent by another one. */
-export const LOCK_MINUTES = 10
+export const LOCK_MINUTES = 1
+/** A process that is sending renews its locks so often. */
+export const RENEW_SECONDS = 15
+/** A lock that ends later than in so many minutes was set before the clock was put back. */
+const LONGEST_LOCK = 20
 /** A quota's period is counted this much longer (seconds), but at most twice: a message arrives some time after it was taken. */
 const ON_THE_WAY = 15
 
@@ -19,11 +23,11 @@ export type TakenMessage = Pick<
   "id" | "dedupeKey" | "payload" | "attempts" | "urgentBy" | "unsureAt" | "refusedAt" | "fallback"
 >
 
-const SENDING_ORDER = Prisma.sql`"urgentBy" IS NULL, "orderKey" IS NOT NULL, number`
+export const SENDING_ORDER = Prisma.sql`"urgentBy" IS NULL, "orderKey" IS NOT NULL, number`
 
 /** SQL condition: the message waits, is not paused, and no server is sending it. */
 export const isFree = (now: Date): Prisma.Sql => Prisma.sql`"sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused
-  AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now} OR "lockedUntil" > ${addMinutes(now, 2 * LOCK_MINUTES)})`
+  AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now} OR "lockedUntil" > ${addMinutes(now, LONGEST_LOCK)})`
 
 /** SQL condition: a pause of its channel holds the message `alias` back. */
 export function isPausedAt(now: Date, alias: "own" | "m"): Prisma.Sql {
@@ -32,6 +36,13 @@ export function isPausedAt(now: Date, alias: "own" | "m"): Prisma.Sql {
     WHERE line.kind = ${message}.channel AND "pausedUntil" > ${now} AND "pausedUntil" <= ${addMinutes(now, DAY)}
       AND ("trialAt" IS NULL OR "trialAt" > ${now} OR ${message}."refusedAt" IS NOT NULL))`
 }
+
+/** SQL condition: the worker has yet to word the message. The index `OutboxMessage_unworded` has these. */
+export const IS_UNWORDED = Prisma.sql`payload->'derived'->>'wordedAt' = '0'`
+
+/** SQL condition: `own` has no words, or is to be merged with a message to the same reader that has none. */
+const WAITS_FOR_WORDS = Prisma.sql`payload->'derived' IS NOT NULL AND EXISTS (SELECT FROM "OutboxMessage"
+  WHERE ${IS_UNWORDED} AND "failedAt" IS NULL AND NOT paused AND payload->>'pageOf' = own.payload->>'pageOf' OFFSET 0)`
 
 /** SQL condition: a free message may have arrived already. */
 export const IS_IN_DOUBT = Prisma.sql`("unsureAt" IS NOT NULL OR "lockedUntil" IS NOT NULL)`
@@ -78,12 +89,13 @@ export const takeMessages = (
     const order = isOnTrial ? Prisma.sql`"refusedAt" NULLS FIRST, ${SENDING_ORDER}` : SENDING_ORDER
     const noneToThatPhone = Prisma.sql`AND NOT EXISTS (
       SELECT FROM "OutboxMessage" other WHERE other.payload->>'phone' = own.payload->>'phone' AND other.channel = ${channel}
-        AND other."takenAt" IS NOT NULL AND other."lockedUntil" > ${now} AND other."lockedUntil" <= ${addMinutes(now, 2 * LOCK_MINUTES)} OFFSET 0)`
+        AND other."takenAt" IS NOT NULL AND other."lockedUntil" > ${now} AND other."lockedUntil" <= ${addMinutes(now, LONGEST_LOCK)} OFFSET 0)`
     return tx.$queryRaw<TakenMessage[]>`
       WITH due AS MATERIALIZED (
         SELECT id FROM "OutboxMessage" own
         WHERE channel = ${channel} AND ${isFree(now)}
           AND NOT ${isPausedAt(now, "own")} AND NOT EXISTS (SELECT FROM "RestoreHold")
+          AND (${IS_UNWORDED}) IS NOT TRUE AND NOT (${WAITS_FOR_WORDS})
           ${loud ? noneToThatPhone : Prisma.empty}
           AND ("nextTryAt" <= ${now} OR "nextTryAt" > ${addMinutes(now, DAY)})
           AND ("orderKey" IS NULL OR number = (
@@ -107,7 +119,7 @@ export async function whileLocked<T>(
     db()
       .outboxMessage.updateMany({ where, data: { lockedUntil: addMinutes(clock(), LOCK_MINUTES) } })
       .catch(() => {})
-  }, 60_000)
+  }, RENEW_SECONDS * 1000)
   return work().finally(() => clearInterval(renew))
 }
 

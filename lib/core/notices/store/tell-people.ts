@@ -8,7 +8,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { inChunks } from "@/lib/platform/in-chunks"
-import { loadMailWriter, loadSignature, quietHoursOf } from "../queries/mail-writer"
+import { loadMailMarker, loadMailWriter, loadSignature, type MessageHead, quietHoursOf } from "../queries/mail-writer"
 import { loadMakerIds } from "../queries/makers"
 import { UNDO_SECONDS } from "../rules/retry"
 import type { HandWords } from "../schema/by-hand"
@@ -24,6 +24,8 @@ import { withdrawReplaced } from "./withdraw"
 
 /** From so many people on, messages wait for UNDO_SECONDS. */
 const MASS = 20
+/** A round to more people than this is left to the worker to word, if it has a `head`. */
+const WORDED_AT_ONCE = 50
 
 type Telling = {
   /** Names the round, its noun first ("duty:…"). Nobody gets two messages for one key. */
@@ -34,6 +36,8 @@ type Telling = {
   readonly words: (locale: Locale, id: string) => ToldWords
   /** For a change of facts: what each person had heard of them. The message is then worded anew when it is read or sent. */
   readonly heard?: (id: string) => readonly HeardValue[]
+  /** With `heard`: the part of `words` that is quick to find, which is all that a large round stores. */
+  readonly head?: (locale: Locale, id: string) => MessageHead
   /** The accounts that made the change. Their own people are not told of it. */
   readonly madeBy?: readonly string[]
   /** Who answers for sending it in quiet hours. */
@@ -105,7 +109,21 @@ export const roundStart = (people: number, now: Date, urgent = false): Date =>
 export async function tellPeople(
   tx: Tx,
   event: EventHead,
-  { key, keyOf, to, words, heard, madeBy, urgentBy, turn = 0, among = 0, waitSeconds = 0, toGroup, letterId }: Telling,
+  {
+    key,
+    keyOf,
+    to,
+    words,
+    heard,
+    head,
+    madeBy,
+    urgentBy,
+    turn = 0,
+    among = 0,
+    waitSeconds = 0,
+    toGroup,
+    letterId,
+  }: Telling,
   now: Date,
 ): Promise<{ mails: number; reached: number; toCall: string[] }> {
   const { id: eventId, shortTitle } = event
@@ -139,6 +157,7 @@ export async function tellPeople(
     reached.map(({ id }) => id),
   )
   const writeMail = await loadMailWriter(tx, event, heard && now)
+  const markMail = head && reached.length > WORDED_AT_ONCE && (await loadMailMarker(tx, event))
   const quiet = quietHoursOf(event)
   const round = {
     kind: key.split(":")[0] ?? "",
@@ -149,12 +168,15 @@ export async function tellPeople(
   const messageTo = (person: (typeof people)[number]): OutgoingMail => {
     const { id, route } = person
     const [channel, ...fallback] = [...route.slice(turn % route.length), ...route.slice(0, turn % route.length)]
+    const mail = markMail
+      ? markMail(person, (locale) => head(locale, id))
+      : writeMail(person, round.kind, (locale) => words(locale, id))
     return {
       ...round,
       channel,
       fallback,
       dedupeKey: keyOf?.(id) ?? `${key}:${id}`,
-      payload: { ...writeMail(person, round.kind, (locale) => words(locale, id)), letterId },
+      payload: { ...mail, letterId },
     }
   }
   if (toGroup && open.has("robot")) {

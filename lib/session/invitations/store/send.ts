@@ -27,9 +27,8 @@ import { inChunks } from "@/lib/platform/in-chunks"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { loadSchedules } from "@/lib/session/itineraries/queries/schedules"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
-import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { personalEntry, withEventAddress } from "@/lib/session/itineraries/templates/calendar"
 import { loadSeriesIds } from "@/lib/session/series/queries/series"
 import { loadOrganizer } from "../queries/organizer"
@@ -42,13 +41,19 @@ const NEVER_SENT: InvitationState = { sequence: 0, rewordings: 0, cancelled: tru
 /** `isFirst`: no earlier version had the person. */
 type Part = readonly [participationId: string, entries: readonly ItineraryEntry[], isFirst?: boolean]
 
+const hasOneMeeting = (entries: readonly ItineraryEntry[]): boolean => {
+  const first = entries.findIndex(({ cancelled }) => !cancelled)
+  return first >= 0 && first === entries.findLastIndex(({ cancelled }) => !cancelled)
+}
+
 /**
  * Those whose notice may take a new invitation. Anybody who has been sent their schedule before may have it from a calendar
  * file, beside which an invitation would stand as a second entry. The mails of a single meeting have no such file.
  */
 async function listInvitableReaders(tx: Tx, event: EventHead, parts: readonly Part[], now: Date): Promise<string[]> {
-  if (!event.settings.notices.entryInNotice) return []
-  const readerIds = await listNoticeReaders(tx, event.id, now)
+  if (!event.settings.notices.entryInNotice || parts.length === 0) return []
+  const askedIds = new Set(parts.map(([id]) => id))
+  const readerIds = (await listNoticeReaders(tx, event.id, now)).filter((id) => askedIds.has(id))
   if (isSmallMeeting(event)) return readerIds
   const firstIds = new Set(parts.filter(([, , isFirst]) => isFirst).map(([id]) => id))
   const registered = await tx.personalLink.findMany({
@@ -64,7 +69,7 @@ async function listInvitableReaders(tx: Tx, event: EventHead, parts: readonly Pa
  * get any. New ones go out if the event asks for them, or in a first notice about that meeting alone. Those that were sent are always kept
  * up to date. Returns the number of mails.
  */
-export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Part[], now: Date): Promise<number> {
+export async function inviteByMail(tx: Tx, event: EventHead, all: readonly Part[], now: Date): Promise<number> {
   const { id: eventId, zone } = event
   const seriesId = isSmallMeeting(event) && (await loadSeriesIds(tx, [eventId])).get(eventId)
   if (seriesId) {
@@ -72,13 +77,15 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
     return 0
   }
   const { invitations, alarmMinutes } = event.settings.notices
-  const ids = parts.map(([id]) => id)
-  const meetingIds = [...new Set(parts.flatMap(([, entries]) => entries.map(({ meetingId }) => meetingId)))]
   const [stored] = await tx.$queryRaw<
     { rows: Prisma.InvitationModel[] | null }[]
-  >`SELECT json_agg(one) AS rows FROM "Invitation" one WHERE "eventId" = ${eventId} AND "meetingId" = ANY(${meetingIds})`
-  const notified = new Set(await listInvitableReaders(tx, event, parts, now))
-  if (!invitations && notified.size === 0 && !stored?.rows) return 0
+  >`SELECT json_agg(one) AS rows FROM "Invitation" one WHERE "eventId" = ${eventId} AND "participationId" = ANY(${all.map(([id]) => id)})`
+  const ofOneMeeting = all.filter(([, entries]) => hasOneMeeting(entries))
+  const notified = new Set(await listInvitableReaders(tx, event, ofOneMeeting, now))
+  const invited = new Set(stored?.rows?.map(({ participationId }) => participationId))
+  const parts = all.filter(([id]) => invitations || notified.has(id) || invited.has(id))
+  if (parts.length === 0) return 0
+  const ids = parts.map(([id]) => id)
   const known = new Map(stored?.rows?.map((row) => [row.participationId + row.meetingId, row]))
   const { open, people } = await routedPeople(tx, eventId, ids)
   const listedNow = new Map(people.map((person) => [person.id, person]))
@@ -93,7 +100,7 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
     words: entryWords(locale),
     times: new Recent<string>(1000),
   }))
-  const nextTryAt = roundStart(parts.length, now)
+  const nextTryAt = roundStart(all.length, now)
   const round = `calendar:${newId()}`
   const rows: Prisma.InvitationModel[] = []
   const invite = ([participationId, entries]: Part) => {
@@ -101,8 +108,7 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
     if (person && (person.isPlaceholder || !person.route.includes("mail"))) return []
     const locale = languageOfPerson(participationId)
     const { t, words, times } = wording(locale)
-    const fitsNotice =
-      entries.filter(({ cancelled }) => !cancelled).length === 1 && notified.has(participationId) && open.has("mail")
+    const fitsNotice = notified.has(participationId) && open.has("mail")
     return withEventAddress(entries, address).flatMap((scheduled) => {
       // A new chair is no news to the others, so a mailed entry names none that could go out of date.
       const entry = { ...scheduled, chairText: "" }
@@ -175,13 +181,15 @@ export const inviteEverybody = (actor: Actor, { eventId }: { eventId: string }, 
     const access = await lockForDay(tx, actor, eventId, maySendNotices)
     if (!access.ok) return access
     const { event } = access.value
-    const parts = await tx.itinerary.findMany({
-      where: { versionId: (await latestPublished(tx, eventId))?.id ?? "" },
-    })
+    const places = await tx.participation.findMany({ where: { eventId }, select: { id: true } })
+    const schedules = await loadSchedules(
+      tx,
+      places.map(({ id }) => id),
+    )
     const mails = await inviteByMail(
       tx,
       event,
-      parts.map((part) => [part.participationId, entriesFormat.open(part.entries)]),
+      Array.from(schedules, ([id, { entries }]) => [id, entries]),
       now,
     )
     await writeAudit(tx, actor, {

@@ -31,6 +31,19 @@ export const speechWords = (
     locale,
   )
 
+/** "Ann Lee is speaking in place of Bob Day". */
+export const stageWords = (
+  { role, joined, left }: Extract<Change, { code: "stage_changed" }>,
+  t: Translator<"changes">,
+  locale: Locale,
+): string =>
+  t(`stage.${left.length === 0 ? "joined" : joined.length === 0 ? "left" : "replaced"}`, {
+    role,
+    joined: listed(joined, locale),
+    left: listed(left, locale),
+    count: joined.length || left.length,
+  })
+
 /** When each meeting of the person begins now, by id, so that a change can say the day. */
 export type MeetingStarts = ReadonlyMap<string, string>
 
@@ -111,6 +124,8 @@ function plainParts(change: Change, t: Translator<"changes">, zone: string, loca
         before: speechWords(change.before, t, locale) || null,
         after: speechWords(change.items, t, locale) || null,
       }
+    case "stage_changed":
+      return { title: change.title, label: stageWords(change, t, locale), before: null, after: null }
     case "dress_changed":
       return compare(change.title, change.before, change.dress)
     case "note_changed":

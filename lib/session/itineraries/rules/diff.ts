@@ -1,7 +1,8 @@
 import { roomInVenue } from "@/lib/core/venues/rules/room-title"
 import { hasSameJoinDetails, joinNews } from "@/lib/kernel/joining/details"
+import { oncePer } from "@/lib/kernel/recent"
 import type { Change, ItineraryEntry, PlanSnapshot, SeatLabel } from "../schema"
-import { itinerariesOf, touchedPeople } from "./itineraries"
+import { revisionsOf } from "./revisions"
 import { speechChanges } from "./speeches"
 
 /** The place as text: venue and room, without repeating the venue. */
@@ -16,16 +17,20 @@ const endsLeave = (change: Change): boolean =>
 
 /**
  * The changes for one person, by time: meetings that were added, removed, cancelled, moved or renamed, and changes of
- * room, joining details, seat, role, dress and note. A cancelled meeting has no other changes. Lines kept only for calendars (`removed`)
- * are ignored.
+ * room, joining details, seat, role, stage partners, dress and note. A cancelled meeting has no other changes. Lines kept only for calendars (`removed`)
+ * are ignored. `countAll`: how many lines the person has, if `after` is only a part of them.
  */
-export function diffItineraries(before: readonly ItineraryEntry[], after: readonly ItineraryEntry[]): Change[] {
+export function diffItineraries(
+  before: readonly ItineraryEntry[],
+  after: readonly ItineraryEntry[],
+  countAll = (): number => live(after).length,
+): Change[] {
   const old = new Map(live(before).map((entry) => [entry.meetingId, entry]))
   const now = live(after)
   const present = new Set(now.map((entry) => entry.meetingId))
   const changes = now.flatMap((entry) =>
-    between(old.get(entry.meetingId), entry)
-      .filter((change) => !entry.away || (now.length === 1 && endsLeave(change)))
+    changesTo(entry)(old.get(entry.meetingId) ?? NO_ENTRY)
+      .filter((change) => !entry.away || (endsLeave(change) && countAll() === 1))
       .map((change) => ({ at: entry.startsAt, change })),
   )
   for (const entry of old.values()) {
@@ -35,6 +40,13 @@ export function diffItineraries(before: readonly ItineraryEntry[], after: readon
   }
   return changes.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0)).map(({ change }) => change)
 }
+
+const NO_ENTRY = {} as ItineraryEntry
+
+/** Thousands share a line, and so its changes. */
+const changesTo = oncePer((after: ItineraryEntry) =>
+  oncePer((before: ItineraryEntry) => between(before === NO_ENTRY ? undefined : before, after)),
+)
 
 function between(before: ItineraryEntry | undefined, after: ItineraryEntry): Change[] {
   const { meetingId, title, startsAt, endsAt } = after
@@ -68,12 +80,27 @@ function between(before: ItineraryEntry | undefined, after: ItineraryEntry): Cha
     changes.push({ code: "link_changed", ...about, news: joinNews(before, after) })
   if (before.role !== after.role)
     changes.push({ code: "role_changed", ...about, role: after.role, before: before.role })
+  changes.push(...stageChanges(before, after))
   if (!after.remote) changes.push(...seatChange(before.seat, after.seat, about))
   if (before.dress !== after.dress)
     changes.push({ code: "dress_changed", ...about, dress: after.dress, before: before.dress })
   if (before.note !== after.note)
     changes.push({ code: "note_changed", ...about, note: after.note, before: before.note })
   return changes
+}
+
+const isOnStage = ({ role }: ItineraryEntry): boolean => role === "CHAIR" || role === "SPEAK"
+
+function stageChanges(before: ItineraryEntry, after: ItineraryEntry): Change[] {
+  if (!isOnStage(before) || !isOnStage(after)) return []
+  return (["CHAIR", "SPEAK"] as const).flatMap((role): Change[] => {
+    const [were = [], are = []] = [before, after].map(({ stage }) => stage?.filter((partner) => partner.role === role))
+    const onlyIn = (own: typeof were, other: typeof were): string[] =>
+      own.filter(({ id }) => !other.some((partner) => partner.id === id)).map(({ name }) => name)
+    const [joined, left] = [onlyIn(are, were), onlyIn(were, are)]
+    const { meetingId, title } = after
+    return joined.length + left.length > 0 ? [{ code: "stage_changed", meetingId, title, role, joined, left }] : []
+  })
 }
 
 function seatChange(
@@ -99,29 +126,26 @@ const labelOnly = ({ seatId, section, row, label, at }: SeatLabel): SeatLabel =>
 const sameSeat = (a: SeatLabel, b: SeatLabel): boolean =>
   a.section === b.section && a.row === b.row && a.label === b.label
 
-/** The differences between two plans by person. People without a difference are left out. */
+const ADDED: Change = { code: "person_added" }
+
+/** The differences between two plans by person. People without a difference are left out. `only`: just these people. */
 export function diffSnapshots(
-  before: PlanSnapshot,
+  before: PlanSnapshot | null,
   after: PlanSnapshot,
-  touched: ReadonlySet<string> = touchedPeople(before, after),
+  only?: ReadonlySet<string>,
 ): Map<string, Change[]> {
-  const old = itinerariesOf(before, touched)
-  const now = itinerariesOf(after, touched)
+  if (!before) return new Map(after.people.filter(({ id }) => only?.has(id) ?? true).map(({ id }) => [id, [ADDED]]))
   const changed = new Map<string, Change[]>()
-  for (const [personId, entries] of now) {
-    const previous = old.get(personId)
-    const changes: Change[] = previous ? diffItineraries(previous, entries) : [{ code: "person_added" }]
-    if (changes.length > 0) changed.set(personId, changes)
+  for (const [id, { was, is, countAll }] of revisionsOf(before, after, only)) {
+    const changes: Change[] = !was ? [ADDED] : is ? diffItineraries(was, is, countAll) : [{ code: "person_removed" }]
+    if (changes.length > 0) changed.set(id, changes)
   }
-  for (const personId of old.keys()) if (!now.has(personId)) changed.set(personId, [{ code: "person_removed" }])
-  for (const [personId, speeches] of speechChanges(before, after))
-    changed.set(personId, withSpeeches(changed.get(personId) ?? [], speeches))
+  // To somebody who has just been added everything is new, so nothing more is a change.
+  for (const [id, speeches] of speechChanges(before, after))
+    if ((only?.has(id) ?? true) && changed.get(id)?.[0] !== ADDED)
+      changed.set(id, [...(changed.get(id) ?? []), ...speeches])
   return changed
 }
-
-/** To somebody who has just been added everything is new, so nothing more is a change. */
-export const withSpeeches = (changes: readonly Change[], speeches: readonly Change[]): Change[] =>
-  changes[0]?.code === "person_added" ? [...changes] : [...changes, ...speeches]
 
 /** Leaves out the changes and remarks about meetings that are over, by their old time too. */
 export function withoutPastChanges(

@@ -1,45 +1,8 @@
 import { z } from "zod"
-import { frozenJoinDetails } from "@/lib/core/meetings/schema/joining"
 import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
 import { frozenFormat } from "@/lib/kernel/frozen"
 
 const role = z.enum(["ATTEND", "CHAIR", "SPEAK", "SERVE"])
-
-const entryV1 = z.object({
-  meetingId: z.string(),
-  title: z.string(),
-  role,
-  startsAt: z.string(),
-  endsAt: z.string(),
-  room: z.string(),
-  floor: z.string(),
-  venue: z.string(),
-  address: z.string(),
-  ...frozenJoinDetails,
-  /** The person joins by link. The line then has no room, address or seat. */
-  remote: z.boolean().optional(),
-  /** The person attends the event online, and this meeting cannot be joined that way. */
-  roomOnly: z.boolean().optional(),
-  seat: frozenSeatV1.extend({ hallId: z.string() }).nullable(),
-  chairText: z.string(),
-  note: z.string(),
-  dress: z.string(),
-  /** The meeting is cancelled, or no longer concerns this person (`removed`). */
-  cancelled: z.boolean(),
-  /** The session is open to all, and this person has no role in it. */
-  open: z.boolean().optional(),
-  /** The person does not come; undefined when they do. */
-  away: z.enum(["onLeave", "substituted"]).optional(),
-  /**
-   * The meeting concerned this person in an earlier version. Kept so that calendars delete it; never shown on pages.
-   */
-  removed: z.boolean(),
-  /** Calendar SEQUENCE: the number of published versions that changed this line since it first appeared. */
-  sequence: z.number(),
-})
-
-/** Itinerary.entries: one person's lines in one published version. */
-export const entriesFormat = frozenFormat(z.array(entryV1))
 
 const about = { meetingId: z.string(), title: z.string() }
 /** Items of an agenda, each with its number there. */
@@ -83,6 +46,14 @@ const changeV1 = z.discriminatedUnion("code", [
   z.object({ code: z.literal("dress_changed"), ...about, dress: z.string(), before: z.string() }),
   z.object({ code: z.literal("note_changed"), ...about, note: z.string(), before: z.string() }),
   z.object({ code: z.literal("speech_changed"), ...about, startsAt: z.string(), items: speeches, before: speeches }),
+  /** The names of those who now chair or speak beside the reader, and of those who no longer do. */
+  z.object({
+    code: z.literal("stage_changed"),
+    ...about,
+    role,
+    joined: z.array(z.string()),
+    left: z.array(z.string()),
+  }),
   z.object({ code: z.literal("person_added") }),
   z.object({ code: z.literal("person_removed") }),
   /** What a late change says to the person beyond their schedule, by language. */
@@ -97,5 +68,5 @@ const changeV1 = z.discriminatedUnion("code", [
   }),
 ])
 
-/** Itinerary.changes and NoticeRecipient.changes. */
+/** NoticeRecipient.changes. */
 export const changesFormat = frozenFormat(z.array(changeV1))

@@ -117,7 +117,8 @@ const planV2 = planV1.extend({
 
 /**
  * PlanVersion.snapshot. SQL queries read these fields in stored plans of all versions, so they must not move:
- * people[].id, meetings[].id and .title, halls[].id and .description, seating[].meetingId, .hallId and .layout.
+ * people[].id, halls[].id and .description, seating[].meetingId, .hallId and .layout, and of meetings[] the id, title, cancelled,
+ * the four lists of people and the joining details.
  */
 export const planFormat = frozenFormat(planV1).next(planV2, (plan) => ({
   ...plan,

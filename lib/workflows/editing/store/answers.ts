@@ -3,7 +3,7 @@ import { confirmDecline, tellAboutPlaces } from "@/lib/core/guest-list/store/tel
 import { groupedBy } from "@/lib/kernel/grouped"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { fillInSeatsOf } from "@/lib/seating/store/seat-everybody"
-import { rewriteOwnSchedules } from "@/lib/session/itineraries/store/follow-answers"
+import { reviseOwnEntries } from "@/lib/session/itineraries/store/revised-entries"
 import { writingIn } from "@/lib/workflows/late-change/store/absences"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import { type Returns, tellMissedJoining } from "@/lib/workflows/publishing/store/missed-joining"
@@ -23,7 +23,7 @@ export async function followAnswers(
   for (const { eventId } of events) {
     const writing = await writingIn(reporting, eventId)
     if (!writing) continue
-    await rewriteOwnSchedules(tx, eventId, participationIds)
+    await reviseOwnEntries(tx, eventId, participationIds)
     // Whoever has chosen for themselves has read that they wait.
     await tellAboutPlaces(writing, reporting.actor.kind === "user" ? [...turnedIds, ...queuedIds] : turnedIds)
     const meeting = hasDays ? {} : { scopes: { some: { optionId: { in: [...optionIds] } } } }

@@ -24,10 +24,10 @@ import { isHeld } from "@/lib/session/series/rules/dates"
 import type { HeldDate } from "@/lib/session/series/schema"
 import { unlistedId } from "@/lib/session/tasks/schema/choices"
 import { publish } from "@/lib/workflows/publishing/store/publish"
-import { loadMessages } from "@/lib/workflows/review/queries/messages"
 import { findParts, PlanPair } from "@/lib/workflows/review/rules/compare"
 import { describePart } from "@/lib/workflows/review/rules/sentences"
 import type { Messages } from "@/lib/workflows/review/schema"
+import { previewMessages } from "@/lib/workflows/review/store/samples"
 import { checkerFor, roomObstacle, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import type { reviewCorrectionInput } from "@/lib/workflows/small-meetings/schema"
 import { correctDates } from "@/lib/workflows/small-meetings/store/series-change"
@@ -171,7 +171,7 @@ export const reviewCorrection = (
           ...(await readTasks()),
           consequences: merged(consequences),
           agreed,
-          messages: await loadMessages(tx, keys, reader, now),
+          messages: await previewMessages(tx, keys, reader, now),
           checkerName: checker && checker !== "missing" ? checker.name : "",
           waitsForRoom,
         }

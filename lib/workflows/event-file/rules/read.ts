@@ -16,7 +16,7 @@ import { NOUNS } from "@/lib/workflows/nouns/list"
 import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
 import { FILE_TABLES, type FileTables, TABLE_SCHEMAS, tablesSchema } from "../schema/tables"
 import { COMMAND_LIMITS } from "./bulk"
-import { upgradeEventFile, withoutRetiredFields } from "./upgrade/upgrade"
+import { inCurrentShape, upgradeEventFile } from "./upgrade/upgrade"
 
 export const rowsIn = (tables: AnyRows, table: string): readonly AnyRow[] => tables[table] ?? []
 
@@ -118,8 +118,8 @@ export function parseEventFile(text: string, limits: JsonLimits = COMMAND_LIMITS
   if (!heading) return refuse({ code: "event_file_broken" })
   if (typeof heading.version === "number" && heading.version > FILE_VERSION)
     return refuse({ code: "event_file_newer", version: heading.version })
-  const tables = withoutRetiredFields(heading.tables)
-  const read = inShape({ ...Object(json.value.value), tables }, tables)
+  const current = inCurrentShape(Object(json.value.value))
+  const read = inShape(current, current.tables)
   if (!read.success) {
     const [issue] = read.error.issues
     return refuse({

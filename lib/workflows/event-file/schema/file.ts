@@ -3,7 +3,7 @@ import { calendarDay, eventDetails, oneEventInput } from "@/lib/core/events/sche
 import { officeSettings } from "@/lib/core/office/schema"
 import { fileTables } from "./tables"
 
-export const FILE_VERSION = 1
+export const FILE_VERSION = 2
 /** Of the JSON text, packed or not. */
 export const LARGEST_FILE_MB = 150
 /** The name of the text inside a packed file. */

@@ -5,7 +5,7 @@ import { TABLES } from "@/lib/workflows/nouns/tables"
 /** Details of a table that is named, and what only the program cares about. Any other table of an event needs a name. */
 const UNNAMED = new Set(
   `Event MeetingScope SeatAssignment ChannelChoice TaskHelper MaterialPerson SingleRoomRule RideChoice CostAccount Visit VisitAttendee
-  PersonalLink MeetingState RostrumConfirmation Itinerary NoticeRecipient RegisterEntry HeadCount LetterFile IncidentEntry MaterialVersion
+  PersonalLink MeetingState RostrumConfirmation RevisedEntry NoticeRecipient RegisterEntry HeadCount LetterFile IncidentEntry MaterialVersion
   CostLine MinutesPart MinutesDecision BulletinRecorder Speech RunMark Occupancy Step User EventBody TakenMember StandingLink JointUnit
   Invitation Vehicle CarRider TripStop VeteranWish MaterialPage MinutesVersion SuggestionIntake SuggestionText SuggestionSigner
   SuggestionPlan SuggestionAssignment ReplyPromise PromiseReport HandlingRequest KeySuggestion HandbookPrint Archive ArchiveAnnex

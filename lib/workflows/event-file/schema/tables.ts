@@ -2,7 +2,7 @@ import { z } from "zod"
 import { fileColumnsOf, inFileOrder, type Table } from "@/lib/kernel/tables/table"
 import { type EventRows, TABLES } from "@/lib/workflows/nouns/tables"
 
-// The tables of an event file, version 1. In use: a column may be added only with a default (docs/reference/event-file.md).
+// The tables of an event file. A column may be added only with a default (docs/reference/event-file.md).
 
 export type FileTables = EventRows
 

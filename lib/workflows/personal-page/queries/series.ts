@@ -3,13 +3,17 @@ import { limitsOf, type OpenedLink, placesOfLink } from "@/lib/core/directory/qu
 import { Prisma } from "@/lib/generated/prisma/client"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, PREPARED } from "@/lib/platform/db"
-import { withoutRenamedRooms } from "@/lib/session/itineraries/queries/renamed-rooms"
+import { loadEarlierEntries, loadSchedules } from "@/lib/session/itineraries/queries/schedules"
 import { diffItineraries } from "@/lib/session/itineraries/rules/diff"
 import type { Change, ItineraryEntry } from "@/lib/session/itineraries/schema"
-import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 
 /** So many of a series' dates to come are in full on a person's home. The later ones are only listed. */
 const SERIES_DATES_SHOWN = 3
+
+/** A JSON path to the meetings of a plan that take place and concern the participation `$id`. */
+const HAS_MEETING = Prisma.raw(
+  `'$.meetings[*] ? (@.cancelled == false && (@.attend[*] == $id || @.chair[*] == $id || @.speak[*] == $id || @.serve[*] == $id))'`,
+)
 
 /**
  * SQL: the common table `later_date`, with the person's places in those dates to come that their home only lists. A cancelled
@@ -18,12 +22,11 @@ const SERIES_DATES_SHOWN = 3
 export const withLaterDates = (personId: Prisma.Sql, now: Date): Prisma.Sql => Prisma.sql`
   WITH later_date AS MATERIALIZED (SELECT * FROM (
     SELECT *, count(*) FILTER (WHERE "isHeld") OVER earlier AS "heldBefore", count(*) OVER earlier AS "allBefore" FROM (
-      SELECT place.id, place."eventId", d."seriesId", e."startsOn", e.zone, v.number, i.entries,
-        concat_ws('|', place.xmin, i.xmin) AS written,
-        coalesce(i.entries @> '[{"cancelled": false}]', false) AND place."listedUntil" IS NULL AND NOT place."tasksOnly" AS "isHeld"
+      SELECT place.id, place."eventId", d."seriesId", e."startsOn", e.zone, v.number,
+        concat_ws('|', place.xmin, v."snapshotStamp") AS written,
+        coalesce(jsonb_path_exists(v.snapshot, ${HAS_MEETING}, jsonb_build_object('id', place.id)), false) AND place."listedUntil" IS NULL AND NOT place."tasksOnly" AS "isHeld"
       FROM "Participation" place JOIN "SeriesDate" d ON d."eventId" = place."eventId" JOIN "Event" e ON e.id = place."eventId"
-      LEFT JOIN LATERAL (SELECT id, number FROM "PlanVersion" WHERE "eventId" = e.id AND number IS NOT NULL ORDER BY number DESC LIMIT 1) v ON true
-      LEFT JOIN "Itinerary" i ON i."versionId" = v.id AND i."participationId" = place.id
+      LEFT JOIN LATERAL (SELECT number, "snapshotStamp", snapshot FROM "PlanVersion" WHERE "eventId" = e.id AND number IS NOT NULL ORDER BY number DESC LIMIT 1) v ON true
       WHERE place."personId" = ${personId} AND e."archivedAt" IS NULL AND e."endsOn" >= ${dayOf(now, "UTC")}) own_date
     WINDOW earlier AS (PARTITION BY "seriesId" ORDER BY "startsOn", id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING)) counted
     WHERE CASE WHEN "isHeld" THEN "heldBefore" ELSE "allBefore" END >= ${SERIES_DATES_SHOWN})`
@@ -53,9 +56,9 @@ export type OwnDate = {
 
 type Row = Omit<OwnDate, "entry" | "changes"> & {
   id: string
-  entries: unknown
-  seenEntries: unknown
   seenVersion: number
+  /** Since then they were told more than a difference of two schedules. */
+  hasRemarks: boolean
 }
 
 /**
@@ -66,26 +69,29 @@ type Row = Omit<OwnDate, "entry" | "changes"> & {
 export async function loadLaterDates(link: OpenedLink, now: Date): Promise<OwnDate[]> {
   const rows = await db().$queryRaw<Row[]>`
     ${PREPARED} ${withLaterDates(Prisma.sql`${link.personId}`, now)}
-    SELECT later_date.id, "eventId", "seriesId", zone, later_date.number AS version, seen.number AS "seenVersion", entries, (
-      SELECT i.entries FROM "Itinerary" i JOIN "PlanVersion" v ON v.id = i."versionId"
-      WHERE i."participationId" = later_date.id AND v.number = seen.number AND v.number < later_date.number AND NOT EXISTS (
-        SELECT FROM "Itinerary" since JOIN "PlanVersion" newer ON newer.id = since."versionId"
-        WHERE since."participationId" = later_date.id AND newer.number > seen.number
-          AND (since.changes @> '[{"code": "late_change"}]' OR since.changes @> '[{"code": "speech_changed"}]'))) AS "seenEntries"
+    SELECT later_date.id, "eventId", "seriesId", zone, later_date.number AS version, seen.number AS "seenVersion", EXISTS (
+      SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" JOIN "PlanVersion" newer ON newer.id = n."versionId"
+      WHERE r."participationId" = later_date.id AND newer.number > seen.number
+        AND (r.changes @> '[{"code": "late_change"}]' OR r.changes @> '[{"code": "speech_changed"}]')) AS "hasRemarks"
     FROM later_date, LATERAL (SELECT greatest(1, max("seenVersion")) AS number FROM "PersonalLink" WHERE "participationId" = later_date.id) seen
-    WHERE entries IS NOT NULL ORDER BY "startsOn", later_date.id`
+    WHERE later_date.number IS NOT NULL ORDER BY "startsOn", later_date.id`
   if (rows.length === 0) return []
   const opened = await db().participation.findMany({
     where: { ...placesOfLink(link), id: { in: rows.map(({ id }) => id) } },
     select: { id: true },
   })
-  const openedIds = new Set(opened.map(({ id }) => id))
+  const schedules = await loadSchedules(
+    db(),
+    opened.map(({ id }) => id),
+  )
   const dates: OwnDate[] = []
-  for (const { id, entries: stored, seenEntries, seenVersion, ...date } of rows) {
-    if (!openedIds.has(id)) continue
-    const entries = entriesFormat.open(stored)
-    const differences = seenEntries === null ? [] : diffItineraries(entriesFormat.open(seenEntries), entries)
-    const changes = await withoutRenamedRooms(differences, date.eventId, [seenVersion, date.version])
+  for (const { id, hasRemarks, seenVersion, ...date } of rows) {
+    const schedule = schedules.get(id)
+    if (!schedule) continue
+    const { entries } = schedule
+    const seen =
+      hasRemarks || seenVersion >= date.version ? null : await loadEarlierEntries(db(), schedule, seenVersion)
+    const changes = seen ? diffItineraries(seen, entries) : []
     const shown = entries.filter(({ removed }) => !removed || changes.length > 0)
     dates.push(...shown.map((entry) => ({ ...date, entry, changes })))
   }

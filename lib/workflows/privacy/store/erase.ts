@@ -126,6 +126,7 @@ async function erase(
   }
   await eraseLookups(tx, contacts)
   await tx.invitation.deleteMany({ where: { participationId: { in: participationIds } } })
+  await tx.revisedEntry.deleteMany({ where: { participationId: { in: participationIds } } })
   await tx.feedLink.deleteMany({ where: { kind: "PERSON", subjectId: person.personId } })
   await tx.linkCheck.deleteMany({ where: { holderId: { in: [...personIds] } } })
   await tx.occupancy.deleteMany({ where: { subjectKind: "PERSON", subjectId: person.personId } })

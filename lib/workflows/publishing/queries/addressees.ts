@@ -71,10 +71,7 @@ export async function remarksOf(
 /** All that a version which is not yet published changes for people. Callers check permissions. */
 export async function stepOf(reading: Reading, proposed: Proposed): Promise<VersionStep> {
   const { before, after } = proposed
-  const changes = before
-    ? diffSnapshots(before, after)
-    : new Map(after.people.map(({ id }): [string, Change[]] => [id, [{ code: "person_added" }]]))
-  return { before, after, changes: withTold(changes, await remarksOf(reading, proposed)) }
+  return { before, after, changes: withTold(diffSnapshots(before, after), await remarksOf(reading, proposed)) }
 }
 
 /** The changes of a version that are worth telling, by participation id. Publishing and every preview ask here. Callers check permissions. */

@@ -1,28 +1,18 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isHere } from "@/lib/core/presence/rules/is-here"
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
-import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
-import { findMissedJoining, type MissedJoining, type NotifiedVersion } from "../rules/missed-joining"
+import { loadSchedules } from "@/lib/session/itineraries/queries/schedules"
+import { findMissedJoining, hasToldJoining, type MissedJoining } from "../rules/missed-joining"
+import { loadOwnVersions } from "./own-versions"
 
-/** Somebody's parts of all published versions, newest first. */
-async function loadOwnVersions(tx: Tx, participationId: string): Promise<NotifiedVersion[]> {
-  const rows = await tx.itinerary.findMany({
-    where: { participationId, version: { status: "PUBLISHED" } },
-    select: { entries: true, versionId: true, version: { select: { number: true } } },
-    orderBy: { version: { number: "desc" } },
-  })
-  const copies = await tx.noticeRecipient.findMany({
-    where: { participationId, notice: { kind: "PUBLISHED" } },
-    select: { changes: true, notice: { select: { versionId: true } } },
-  })
-  const copiesOf = groupedBy(copies, ({ notice }) => notice.versionId)
-  return rows.map(({ entries, versionId, version }) => ({
-    number: version.number ?? 0,
-    entries: entriesFormat.open(entries),
-    notified: (copiesOf.get(versionId) ?? []).flatMap(({ changes }) => changesFormat.open(changes)),
-  }))
+/** The ids of the meetings that have joining details in any published version. */
+async function loadEverOnline(tx: Tx, eventId: string): Promise<Set<string>> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT DISTINCT found #>> '{}' AS id FROM "PlanVersion", jsonb_path_query(snapshot,
+      '$.meetings[*] ? (exists(@.joinUrl) || exists(@.joinNumber) || exists(@.joinPasscode) || exists(@.joinDialIn)).id') found
+    WHERE "eventId" = ${eventId} AND number IS NOT NULL`
+  return new Set(rows.map(({ id }) => id))
 }
 
 /** The coming meetings whose joining details have changed during the leave that these people have ended, by participation id. Callers check permissions. */
@@ -31,19 +21,23 @@ export async function loadMissedJoining(
   ids: readonly string[],
 ): Promise<Map<string, MissedJoining[]>> {
   const found = new Map<string, MissedJoining[]>()
-  const everOnline = await tx.$queryRaw<{ id: string }[]>`
-    SELECT DISTINCT own."participationId" AS id FROM "PlanVersion" v JOIN "Itinerary" own ON own."versionId" = v.id
-    WHERE v."eventId" = ${event.id} AND own."participationId" = ANY(${[...ids]}) AND own.entries::text LIKE '%"join%'`
-  if (everOnline.length === 0) return found
+  const everOnline = await loadEverOnline(tx, event.id)
+  if (everOnline.size === 0) return found
   const presence = await presenceOf(event.id, tx)
-  for (const { id } of everOnline) {
-    const versions = await loadOwnVersions(tx, id)
-    const notes = await tx.heardFact.findMany({ where: { participationId: id, round: "" } })
-    const missed = (versions[0]?.entries ?? [])
+  for (const [id, schedule] of await loadSchedules(tx, ids)) {
+    const coming = schedule.entries
       .filter(({ away, open, cancelled, endsAt }) => (away || open) && !cancelled && new Date(endsAt) > now)
+      .filter(({ meetingId }) => everOnline.has(meetingId))
       .filter(({ meetingId, startsAt }) => isHere(presence, id, { meetingId, startsAt: new Date(startsAt) }))
-      .map(({ away: _, ...entry }) => findMissedJoining(entry, versions, notes))
-      .filter((meeting) => meeting !== null)
+    if (coming.length === 0) continue
+    const untold = new Set(coming.map(({ meetingId }) => meetingId))
+    const { versions, notes } = await loadOwnVersions(tx, schedule, (version) => {
+      for (const meetingId of untold) if (hasToldJoining(version, meetingId)) untold.delete(meetingId)
+      return untold.size === 0
+    })
+    // Somebody who has registered since the version is in none.
+    if (versions.length === 0) continue
+    const missed = coming.flatMap(({ away: _, ...entry }) => findMissedJoining(entry, versions, notes) ?? [])
     if (missed.length > 0) found.set(id, missed)
   }
   return found

@@ -10,29 +10,23 @@ import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { diffItineraries } from "@/lib/session/itineraries/rules/diff"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { awayOnlyIn, beforeLeavePart, findVersionAtReturn } from "../rules/leave"
+import type { NotifiedVersion } from "../rules/missed-joining"
 import { factKeyOf, isMeetingKey, isSeatChange, meetingKeyOf, type PlanBeliefs } from "../rules/plan-facts"
+import { loadOwnVersions } from "./own-versions"
 
 const say = wordsOf("changes")
-
-/** One person's part of a published version. */
-type OwnVersion = {
-  readonly number: number
-  readonly entries: readonly ItineraryEntry[]
-  readonly changes: readonly Change[]
-}
 
 /** The changes of a meeting that somebody has missed, each with the version that they know. `versions`: newest first. */
 function findMissed(
   entry: ItineraryEntry,
-  versions: readonly OwnVersion[],
+  versions: readonly NotifiedVersion[],
   notes: readonly HeardValue[],
   keyOf: (change: Change) => string,
 ): { change: Change; heard: number }[] {
   const isOfMeeting = (item: object): boolean => "meetingId" in item && item.meetingId === entry.meetingId
   const lastTold =
-    versions.find((version) => !version.entries.find(isOfMeeting)?.away || version.changes.some(isOfMeeting)) ??
+    versions.find((version) => !version.entries.find(isOfMeeting)?.away || version.notified.some(isOfMeeting)) ??
     versions.at(-1)
   const firstMissed = lastTold && versions[versions.indexOf(lastTold) - 1]
   if (!lastTold || !firstMissed) return []
@@ -67,18 +61,12 @@ export async function loadMissedOnLeave(
   const keyOf = (change: Change): string => factKeyOf(change, event, after)
   const lines: Told[] = []
   for (const [id, entries] of itinerariesOf(after, returning)) {
-    const rows = await tx.itinerary.findMany({
-      where: { participationId: id, version: { status: "PUBLISHED" } },
-      select: { entries: true, changes: true, version: { select: { number: true } } },
-      orderBy: { version: { number: "desc" } },
-    })
-    const versions = rows.map((row) => ({
-      number: row.version.number ?? 0,
-      entries: entriesFormat.open(row.entries),
-      changes: changesFormat.open(row.changes),
-    }))
-    const notes = await tx.heardFact.findMany({ where: { participationId: id, round: "" } })
-    for (const entry of entries.filter(({ away, endsAt }) => !away && new Date(endsAt) > now)) {
+    const coming = entries.filter(({ away, endsAt }) => !away && new Date(endsAt) > now)
+    const comingIds = new Set(coming.map(({ meetingId }) => meetingId))
+    const { versions, notes } = await loadOwnVersions(tx, { eventId: event.id, participationId: id }, (version) =>
+      version.entries.every(({ away, meetingId }) => !away || !comingIds.has(meetingId)),
+    )
+    for (const entry of coming) {
       for (const { change, heard } of findMissed(entry, versions, notes, keyOf)) {
         // A seat that they get is news of the version itself.
         if (isSeatChange(change) && (change.code !== "seat_withdrawn" || unaware.has(id))) continue

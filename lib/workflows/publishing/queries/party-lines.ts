@@ -25,12 +25,13 @@ export async function loadPartyLines(
 ): Promise<(id: string, locale: Locale) => string[]> {
   const contacts = await loadContacts(reading)
   const members = groupedBy(contacts.keys(), (id) => contacts.get(id))
-  const ids = new Set(hasGuestList(reading.event) ? plan.people.map(({ id }) => id) : [])
-  const seats = groupedBy(findNamedSeats(plan, ids, reading.now), ({ id }) => id)
+  let seats: Map<string, NamedSeat[]> | undefined
   return (id, locale) => {
+    const ids = (): Set<string> => new Set(hasGuestList(reading.event) ? plan.people.map(({ id }) => id) : [])
+    seats ??= groupedBy(findNamedSeats(plan, ids(), reading.now), (seat) => seat.id)
     const t = wordsFor(locale, "itineraries")
     const named = (seats.get(id) ?? []).filter(({ values }) => values.table !== "")
-    const ofParty = (members.get(id) ?? []).flatMap((member) => seats.get(member) ?? [])
+    const ofParty = (members.get(id) ?? []).flatMap((member) => seats?.get(member) ?? [])
     return [
       ...named.map(({ values }) => t("personLines.ownTable", values)),
       ...ofParty.map(({ values }) => t("personLines.partySeat", values)),

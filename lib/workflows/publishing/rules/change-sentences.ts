@@ -6,7 +6,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { oncePer } from "@/lib/kernel/recent"
 import { dayOf, shortDay, timeLabel } from "@/lib/kernel/zoned"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
-import { changeWords, seatWords } from "@/lib/session/itineraries/rules/change-words"
+import { changeWords, seatWords, stageWords } from "@/lib/session/itineraries/rules/change-words"
 import { isRemoteIn, joinText } from "@/lib/session/itineraries/rules/online"
 import type { Change, PlanSnapshot, SeatLabel, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { NewsLine } from "../schema/news"
@@ -158,6 +158,8 @@ export function changeSentences(fact: FactChange, wording: Wording, choosesAgain
         return is.open && change.role === "ATTEND"
           ? t("changes.roleEnded", { ...values, before: change.before })
           : t("changes.role", { ...values, role: change.role, before: change.before })
+      case "stage_changed":
+        return t("changes.stage", { ...values, what: stageWords(change, wording.changes, locale) })
       case "seat_given":
       case "seat_changed":
         return t("changes.seat", { ...values, seat: seatWords(change.seat, wording.changes), news: change.code })

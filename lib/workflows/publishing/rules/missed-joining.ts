@@ -22,7 +22,7 @@ export type NotifiedVersion = {
 export type MissedJoining = { readonly entry: ItineraryEntry; readonly changes: readonly Change[] }
 
 /** No plan excuses anybody from an open session, so only the notice shows whether they heard of it. */
-function hasToldJoining({ entries, notified }: NotifiedVersion, meetingId: string): boolean {
+export function hasToldJoining({ entries, notified }: NotifiedVersion, meetingId: string): boolean {
   const entry = entries.find((line) => line.meetingId === meetingId)
   const givesDetails = (change: Change): boolean =>
     change.code === "person_added" ||

@@ -23,11 +23,12 @@ const OWN_FACTS: Partial<Record<Change["code"], string>> = {
   seat_withdrawn: "seat",
   role_changed: "role",
   speech_changed: "speech",
+  stage_changed: "stage",
 }
 
 export const isSeatChange = ({ code }: Change): boolean => OWN_FACTS[code] === "seat"
 
-/** Whether a change is of somebody's own seat, role or speech. */
+/** Whether a change is of somebody's own seat, role, speech or partners on the stage. */
 export const isPersonalChange = ({ code }: Change): boolean => code in OWN_FACTS
 
 /** The key of what all who attend a meeting share: its time, room and title. */

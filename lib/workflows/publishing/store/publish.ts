@@ -9,15 +9,16 @@ import { recordWebhooks } from "@/lib/core/webhooks/store/record"
 import { type Actor, actorId, linkActorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { beforeCommit, inTransaction, type Tx } from "@/lib/platform/db"
-import { inviteByMail } from "@/lib/session/invitations/store/send"
 import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { closedChangedBy } from "@/lib/session/itineraries/rules/closed"
+import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { followMeetingChanges } from "@/lib/session/shifts/store/write"
 import { publishCardMoves } from "@/lib/session/tasks/store/card-tasks"
 import { announceMeetingChange } from "@/lib/session/tasks/store/tell"
 import { addresseesOf, remarksOf, withoutMakers } from "../queries/addressees"
+import { withTold } from "../queries/late-told"
 import { touchesSoon } from "../rules/addressees"
 import { withoutParticipants } from "../rules/limited"
 import { announceVersion } from "./announce"
@@ -26,18 +27,18 @@ import { saveUntoldBeforeLeave } from "./before-leave"
 import { raiseTasksForMovedCards } from "./card-tasks"
 import { attempt } from "./carry-out"
 import { checkLocked, type StepRefusal } from "./check"
+import { followCalendars } from "./follow-calendars"
 import { lockVersion } from "./lock"
 import { followDelegations } from "./regrouped"
 import { tellStaff } from "./tell-staff"
 import { askToTellSpeakers, tellRemoved } from "./unlisted"
-import { writeItineraries } from "./write-itineraries"
 
 export type Published = { eventId: string; number: number; affected: number; mails: number }
 
 /**
  * 发布: publishes a checked version exactly as it was frozen, under the next number. Writes in one transaction: the
- * version, everybody's itinerary with the changes since the last version, a notice to everybody affected (for the first
- * version: to all), the mails, and the audit row. When two versions are published at once, one is refused; numbers have
+ * version, a notice to everybody affected (for the first version: to all), their waiting messages, and the audit row.
+ * When two versions are published at once, one is refused; numbers have
  * no gaps.
  */
 export const publishVersion = (
@@ -96,11 +97,10 @@ export async function publish(
   const version = await tx.planVersion.findUniqueOrThrow({ where: { id: versionId }, omit: { snapshot: true } })
   const plans = { before: known?.snapshot ?? null, after: plan }
   const lines = await remarksOf(writing, { ...plans, changeIds: version.lateChangeIds, following })
-  const parts = await writeItineraries(tx, { id: versionId, snapshot: plan }, known, lines)
   const data = { status: "PUBLISHED" as const, number, publisherId: actorId(actor), publishedAt: now }
   await tx.planVersion.update({ where: { id: versionId }, data, select: { id: true } })
   await followPublished(tx, event.id)
-  const step = { ...plans, changes: new Map(parts.map(([id, part]) => [id, part.changes])) }
+  const step = { ...plans, changes: withTold(diffSnapshots(plans.before, plan), lines) }
   const addressees = await addresseesOf(writing, step)
   const urgent = version.urgent && touchesSoon(step, version.meetingIds, now)
   // A link that hands its own place over was the unit's. The new holder knows nothing yet.
@@ -115,14 +115,7 @@ export async function publish(
   const mails = listedMails + removedMails
   // A late change has named them in its preview.
   if (last && !(version.urgent && version.lateChangeIds.length > 0)) askToTellSpeakers(writing, last.snapshot, plan)
-  await inviteByMail(
-    tx,
-    event,
-    parts.map(([id, { entries, revised, changes }]) =>
-      newcomerIds.includes(id) ? [id, entries, true] : [id, revised, changes[0]?.code === "person_added"],
-    ),
-    now,
-  )
+  await followCalendars(writing, { before: last?.snapshot ?? null, after: plan }, newcomerIds)
   if (last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))
   await followVersion(writing, plan, last?.snapshot)
   await announceMeetingChange(writing)

@@ -23,6 +23,8 @@ const DESIGNED = 12
 
 type Text = Omit<MessageText, "mail"> & { readonly payload?: MailPayload }
 
+const countOf = (texts: readonly Text[]): number => texts.reduce((sum, { count }) => sum + count, 0)
+
 async function withMails(tx: Tx, texts: readonly Text[]): Promise<MessageText[]> {
   const designed = texts.flatMap(({ payload }) => payload ?? []).slice(0, DESIGNED)
   const show = await loadMailShower(tx, designed)
@@ -31,8 +33,11 @@ async function withMails(tx: Tx, texts: readonly Text[]): Promise<MessageText[]>
   )
 }
 
-/** The messages with these keys, as their readers get them. `name`: only the texts for people so called. Callers check permissions. */
-export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now: Date): Promise<Messages> {
+/** `name`: only the texts for people so called. `samples`: for how many people a reader's message stands, if the others have no words yet. */
+type Shown = { readonly name: string; readonly samples: ReadonlyMap<string, number> }
+
+/** The messages with these keys, as their readers get them. Callers check permissions. */
+export async function loadMessages(tx: Tx, keys: MessageKeys, { name, samples }: Shown, now: Date): Promise<Messages> {
   const open = [...(await openChannels(tx)).keys()]
   const { rows, channels, overLimit, sms } = await loadShownMessages(tx, {
     dedupeKey: { in: keys.outbox },
@@ -42,12 +47,17 @@ export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now:
   const isWanted = (reader: { name: string }): boolean => reader.name.toLowerCase().includes(name.toLowerCase())
   const wanted = waiting.filter(isWanted)
   const t = wordsFor(officeLocale(), "byHand")
-  const all: Omit<Text, "count">[] = [
-    ...rows.filter(isWanted).map((row) => ({
-      ...pick(row, ["name", "channel", "subject", "text", "hasEntry"]),
-      payload: row.channel === "mail" ? row.mail : undefined,
-    })),
+  const mails = rows.filter(isWanted)
+  const all: Text[] = [
+    ...mails
+      .filter(({ isWorded }) => isWorded)
+      .map((row) => ({
+        count: (row.mail.derived && row.kind === "notice" && samples.get(row.pageOf)) || 1,
+        ...pick(row, ["name", "channel", "subject", "text", "hasEntry"]),
+        payload: row.channel === "mail" ? row.mail : undefined,
+      })),
     ...(await loadLines(tx, wanted.slice(0, WORDED_BY_HAND), now)).map((line) => ({
+      count: 1,
       name: line.name,
       channel: null,
       subject: "",
@@ -59,9 +69,8 @@ export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now:
     JSON.stringify([own.channel, own.subject, own.hasEntry, own.text.replace(own.name, "")]),
   )
   const texts = [...alike.values()]
-    .flatMap((own) => own.slice(0, 1).map((first) => ({ ...first, count: own.length })))
+    .flatMap((own) => own.slice(0, 1).map((first) => ({ ...first, count: countOf(own) })))
     .sort((a, b) => b.count - a.count)
-  const hidden = texts.slice(SHOWN_TEXTS).reduce((sum, { count }) => sum + count, 0)
   const byHand = new Map(waiting.map((message) => [message.participationId, message.name]))
   const readers = rows.filter(({ channel }) => channel !== "robot").map((row) => row.pageOf || row.name)
   return {
@@ -72,6 +81,6 @@ export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now:
     byHand: byHand.size,
     byHandNames: [...byHand.values()].slice(0, NAMED),
     texts: await withMails(tx, texts.slice(0, SHOWN_TEXTS)),
-    more: hidden + Math.max(0, wanted.length - WORDED_BY_HAND),
+    more: Math.max(0, mails.length + wanted.length - countOf(texts.slice(0, SHOWN_TEXTS))),
   }
 }

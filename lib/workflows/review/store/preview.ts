@@ -12,9 +12,9 @@ import { lockEventToRun } from "@/lib/workflows/publishing/store/lock"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { publish } from "@/lib/workflows/publishing/store/publish"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
-import { loadMessages } from "../queries/messages"
 import type { PreviewInput, ReviewPreview } from "../schema"
 import { type Prepared, prepareVersion } from "./prepare"
+import { previewMessages } from "./samples"
 import { shownOf } from "./submit"
 
 /** As many problems as a preview names. */
@@ -62,7 +62,7 @@ export async function tryVersion(
       ...blockers.slice(0, NAMED).map(findingWords(locale, event.zone).finding),
     ],
     blockerCount: blockers.length + tangled.length,
-    messages: versionId ? await loadMessages(tx, keys, input.name, now) : null,
+    messages: versionId ? await previewMessages(tx, keys, input.name, now) : null,
   })
 }
 

@@ -1,7 +1,7 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
+import { loadSchedules } from "@/lib/session/itineraries/queries/schedules"
 
 /** `title` is the published one. */
 export type OwnInvitation = { readonly eventId: string; readonly participationId: string; readonly title: string }
@@ -25,12 +25,7 @@ export async function loadOwnInvitation(actor: UserActor, meetingId: string): Pr
   })
   if (!place) return null
   const { id: participationId, eventId } = place
-  const version = await db().planVersion.findFirst({
-    where: { eventId, number: { not: null } },
-    orderBy: { number: "desc" },
-    select: { itineraries: { where: { participationId }, select: { entries: true } } },
-  })
-  const [itinerary] = version?.itineraries ?? []
-  const entry = itinerary && entriesFormat.open(itinerary.entries).find((line) => line.meetingId === meetingId)
+  const schedule = (await loadSchedules(db(), [participationId])).get(participationId)
+  const entry = schedule?.entries.find((line) => line.meetingId === meetingId)
   return entry && !entry.removed ? { eventId, participationId, title: entry.title } : null
 }

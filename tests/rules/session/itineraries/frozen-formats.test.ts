@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest"
 import { z } from "zod"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 import { printedFormat } from "@/lib/session/documents/schema/printed"
-import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
+import { changesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { paperFormat } from "@/lib/session/letters/schema/paper"
 
@@ -51,12 +51,9 @@ describe("records of earlier releases", () => {
       expect(format.open(stored(name))).toEqual(stored(name))
   })
 
-  it("somebody's own schedule and what changed in it read whole", () => {
-    const { entries, changes } = stored("itinerary-1")
+  it("what changed in somebody's schedule reads whole", () => {
+    const { changes } = stored("itinerary-1")
     expect(changes.length).toBeGreaterThan(5)
-    expect(entriesFormat.open(entries)).toEqual(
-      entries.map(({ kind: _, ...entry }: { kind: string }) => entry), // The kind was stored, and never read.
-    )
     expect(changesFormat.open(changes)).toEqual(changes)
   })
 

@@ -1,9 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { ownDays } from "@/lib/session/itineraries/rules/own-days"
-import { follow } from "@/lib/session/itineraries/rules/sequence"
 import { buildSnapshot } from "@/lib/session/itineraries/rules/snapshot"
-import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { entry } from "./entries"
 import { event, meeting, person, plan } from "./snapshots"
 
@@ -98,43 +96,6 @@ describe("the frozen plan", () => {
     ])
     expect(made.seating[0]?.companions).toEqual(["0/0/4"])
     expect(made.rooms.map((room) => room.id)).toEqual(["room"])
-  })
-})
-
-describe("following on the version before", () => {
-  const listed = (...entries: ItineraryEntry[]) => ({ entries, listed: true })
-
-  it("counts only versions that changed the line", () => {
-    const first = follow(null, [entry()])
-    expect(first).toMatchObject({ entries: [{ sequence: 0 }], changes: [{ code: "person_added" }] })
-    const same = follow(listed(...first.entries), [entry()])
-    expect(same).toMatchObject({ entries: [{ sequence: 0 }], changes: [] })
-    const moved = follow(listed(...same.entries), [entry({ room: "别处" })])
-    expect(moved.entries[0]?.sequence).toBe(1)
-  })
-
-  it("carries what is no longer theirs as cancelled, once counted, and counts its return", () => {
-    const gone = follow(listed(entry({ sequence: 3 })), [])
-    expect(gone.entries).toMatchObject([{ cancelled: true, removed: true, sequence: 4 }])
-    const still = follow(listed(...gone.entries), [])
-    expect(still).toMatchObject({ entries: [{ removed: true, sequence: 4 }], changes: [] })
-    const back = follow(listed(...still.entries), [entry()])
-    expect(back).toMatchObject({
-      entries: [{ removed: false, cancelled: false, sequence: 5 }],
-      changes: [{ code: "meeting_added" }],
-    })
-  })
-
-  it("tells of a person's going once, and of their return", () => {
-    const gone = follow(listed(entry()), null)
-    expect(gone).toMatchObject({ entries: [{ removed: true, sequence: 1 }], changes: [{ code: "person_removed" }] })
-    expect(follow({ entries: gone.entries, listed: false }, null)).toEqual({
-      entries: gone.entries,
-      revised: [],
-      changes: [],
-    })
-    const back = follow({ entries: gone.entries, listed: false }, [entry()])
-    expect(back).toMatchObject({ entries: [{ sequence: 2 }], changes: [{ code: "person_added" }] })
   })
 })
 

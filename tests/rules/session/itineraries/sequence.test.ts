@@ -1,19 +1,21 @@
 import { expect, test } from "vitest"
 import { writeCalendarFile } from "@/lib/core/branding/templates/calendar-file"
-import { follow } from "@/lib/session/itineraries/rules/sequence"
+import { withCalendarState } from "@/lib/session/itineraries/rules/calendar-entries"
 import { entry } from "./entries"
 
-const sequenceAfter = (change: object): number =>
-  follow({ entries: [entry({ sequence: 3 })], listed: true }, [entry(change)]).entries[0].sequence
+const lost = { meetingId: entry().meetingId, title: "旧名", startsAt: entry().startsAt, endsAt: entry().endsAt }
 
-test.each([
-  { chairText: "王伟" },
-  { floor: "二楼" },
-  { address: "中山路2号" },
-  { away: "leave", joinPasscode: "777777" },
-])("a line that nobody is notified of gets a higher sequence for %o", (change) => expect(sequenceAfter(change)).toBe(4))
+test("a line's sequence rises with each version, and with each answer that concerns it", () => {
+  const sequenceOf = (number: number, revision?: number): number[] =>
+    withCalendarState([entry()], number, revision ? [{ ...lost, revision }] : []).map(({ sequence }) => sequence)
+  expect([sequenceOf(1), sequenceOf(2), sequenceOf(2, 1), sequenceOf(3, 1)]).toEqual([[0], [1], [2], [3]])
+})
 
-test("an unchanged line keeps its sequence", () => expect(sequenceAfter({})).toBe(3))
+test("a lost line stays as cancelled, until it is back", () => {
+  const revised = [{ ...lost, revision: 0 }]
+  expect(withCalendarState([], 2, revised)).toMatchObject([{ ...lost, cancelled: true, removed: true, sequence: 1 }])
+  expect(withCalendarState([entry()], 3, revised)).toEqual([entry({ sequence: 2 })])
+})
 
 test("of two calendar files in one minute, the later has the higher sequence", () => {
   const { startsAt: start, endsAt: end, title } = entry()

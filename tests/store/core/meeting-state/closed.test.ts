@@ -144,7 +144,7 @@ test("a session goes on changing its people, and its closed meeting keeps those 
     where: { eventId, status: "PUBLISHED" },
     orderBy: { number: "desc" },
   })
-  const parts = await db().itinerary.findMany({ where: { versionId } })
+  const parts = await db().noticeRecipient.findMany({ where: { notice: { versionId } } })
   const news = parts.flatMap(({ participationId, changes }) =>
     changesFormat.open(changes).map(({ code }) => `${participationId} ${code}`),
   )

@@ -19,6 +19,7 @@ import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publis
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { notifiedChanges } from "@/tests/support/schedules"
 import { withSelfApproval } from "@/tests/support/self-approval"
 
 freshDatabase()
@@ -97,10 +98,7 @@ describe("one truth", () => {
     await published(session, new Date(NOW.getTime() + 3_600_000))
     expect(await rowOf("李龚", null)).toMatchObject({ standing: "onLeave", noticeVersion: 1 })
     expect(await rowOf("王伟", null)).toMatchObject({ noticeVersion: 2 })
-    const part = await db().itinerary.findFirstOrThrow({
-      where: { participationId: idOf("李龚"), version: { number: 2 } },
-    })
-    expect(part.changes).toEqual([])
+    expect((await notifiedChanges({ eventId: session.eventId, number: 2 })).has(idOf("李龚"))).toBe(false)
   })
 
   it("a notice about the event asks the same question as the published plan, one about a meeting another", async () => {

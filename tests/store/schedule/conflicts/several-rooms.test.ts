@@ -97,9 +97,9 @@ test("a change of only the other rooms is published, named to attendees, and hel
   await publish()
   const { entries } = await ownPart(await delegateOf("Ann Lee"))
   expect(entries.find(({ title }) => title === "Keynote")?.room).toBe("Hall + Studio")
-  const told = await db().itinerary.findFirstOrThrow({
+  const told = await db().noticeRecipient.findFirstOrThrow({
     where: { participationId: await idOf("Ann Lee") },
-    orderBy: { version: { number: "desc" } },
+    orderBy: { id: "desc" },
   })
   expect(JSON.stringify(told.changes)).toMatch(/room_changed/)
   const atDoor = async () => (await doorView(studio, new Date(`${THURSDAY}T10:00:00Z`)))?.current

@@ -30,6 +30,6 @@ test("a delegate's kept page ends with what stands on it, and outlasts changes o
     title: await changesState(ofEvent({ shortTitle: "二次会议" })),
     zone: await changesState(ofEvent({ zone: "Asia/Urumqi" })),
     settings: await changesState(ofEvent({ settings: { contactPhone: "0871-1234567" } })),
-    erased: await changesState(() => db().$executeRaw`UPDATE "Itinerary" SET changes = changes`),
+    erased: await changesState(() => db().$executeRaw`UPDATE "PlanVersion" SET snapshot = snapshot`),
   }).toEqual({ publish: true, draft: false, title: true, zone: true, settings: true, erased: true })
 })

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { itinerariesOf, touchedPeople } from "@/lib/session/itineraries/rules/itineraries"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import { revisionsOf } from "@/lib/session/itineraries/rules/revisions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { published } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
@@ -49,8 +50,15 @@ test("whatever part of a plan changes, whoever is not counted as touched keeps t
   const counts = new Set<number>()
   for (let nth = 0; nth < parts; nth++) {
     const { value: other } = altered(plan, nth)
-    const touched = touchedPeople(plan, other)
-    expect(touchedPeople(other, plan)).toEqual(touched)
+    const revisions = revisionsOf(plan, other)
+    const touched = new Set(revisions.keys())
+    expect(new Set(revisionsOf(other, plan).keys())).toEqual(touched)
+    const others = itinerariesOf(other)
+    for (const [id, { was, is }] of revisions) {
+      const revised = new Set([...(was ?? []), ...(is ?? [])].map(({ meetingId }) => meetingId))
+      const rest = (all: typeof lines) => (all.get(id) ?? []).filter(({ meetingId }) => !revised.has(meetingId))
+      expect(rest(others)).toEqual(rest(lines))
+    }
     const untouched = (all: typeof lines) => [...all].filter(([id]) => !touched.has(id))
     expect(untouched(itinerariesOf(other))).toEqual(untouched(lines))
     counts.add(touched.size)

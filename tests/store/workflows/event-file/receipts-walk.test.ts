@@ -43,14 +43,13 @@ async function scatter(seed: number, { eventId, meetingId, people, versions }: S
     authorName: "",
   }))
   await db().notice.createMany({ data: notices })
-  const [copy] = await db().itinerary.findMany({ take: 1 })
   await db().noticeRecipient.createMany({
     data: notices.flatMap(({ id: noticeId, kind }) =>
       (kind === "PUBLISHED" ? some(people) : [pick(people)]).map((participationId) => ({
         noticeId,
         participationId,
         readAt: random(4) === 0 ? pick(DAYS) : null,
-        changes: copy?.changes ?? {},
+        changes: [{ code: "person_added" }],
       })),
     ),
   })

@@ -76,8 +76,8 @@ test("an ended mandate needs no reason or approver, is nowhere called leave, and
   expect([await busy.holds(), (await busy.seats()).李龚]).toEqual([EVERYTHING, "stage/0/2"])
   const { record } = await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })
   const messages = await db().outboxMessage.findMany({ select: { payload: true } })
-  const itineraries = await db().itinerary.findMany({ select: { changes: true } })
-  expect(JSON.stringify([record, messages, itineraries])).not.toContain("请假")
+  const copies = await db().noticeRecipient.findMany({ select: { changes: true } })
+  expect(JSON.stringify([record, messages, copies])).not.toContain("请假")
 })
 
 test("no phone, calendar, unit or refusal brings somebody without a mandate back", async () => {

@@ -8,6 +8,7 @@ import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
 import { makeChange, undoAndReview } from "@/tests/support/late-change"
+import { notifiedChanges } from "@/tests/support/schedules"
 import { accepted, NOW } from "../publishing/flow"
 import { at } from "../publishing/session"
 import { atForm } from "./busy-session"
@@ -71,6 +72,6 @@ test("a change to another meeting publishes a return, with its seat and confirma
     back,
   )
   expect((await latestPublished(db(), eventId)).snapshot.meetings.flatMap(({ away = [] }) => away)).toEqual([])
-  const { changes } = await db().itinerary.findFirstOrThrow({ where: { versionId, participationId } })
+  const changes = (await notifiedChanges({ id: versionId })).get(participationId)
   expect(JSON.stringify(changes)).toMatch(/seat_given.*您已销假/)
 })

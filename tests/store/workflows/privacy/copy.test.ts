@@ -102,8 +102,6 @@ const ROWS: Readonly<Record<string, (ids: Ids) => Promise<unknown>>> = {
     const sent = { id: "uid", email: "a@example.cn", sequence: 0, cancelled: false, timing: "", wording: "" }
     return db().invitation.create({ data: { eventId, participationId, meetingId, ...sent } })
   },
-  "Itinerary.participationId": ({ participationId, otherId }) =>
-    db().itinerary.updateMany({ where: { participationId: otherId }, data: { participationId } }),
   "MandateChange.participationId": ({ participationId }) =>
     db().mandateChange.create({ data: { participationId, cause: "resigned", at: NOW, basis: "" } }),
   "NoticeRecipient.participationId": ({ participationId, otherId }) =>
@@ -112,6 +110,10 @@ const ROWS: Readonly<Record<string, (ids: Ids) => Promise<unknown>>> = {
     db().participation.update({ where: { id }, data: { standsForId: otherId } }),
   "PersonalLink.participationId": ({ participationId }) =>
     db().personalLink.create({ data: { participationId, tokenHash: "hash" } }),
+  "RevisedEntry.participationId": ({ eventId, participationId }) =>
+    db().revisedEntry.create({
+      data: { eventId, participationId, meetingId: "deleted", title: "预备会议", startsAt: NOW, endsAt: NOW },
+    }),
   "Presence.participationId": ({ participationId }) => db().presence.create({ data: { participationId, ...answer } }),
   "Presence.substituteId": ({ participationId, otherId }) =>
     db().presence.create({ data: { participationId: otherId, substituteId: participationId, ...answer } }),

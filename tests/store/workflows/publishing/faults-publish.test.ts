@@ -26,8 +26,7 @@ test("an undisturbed publication writes the number, everybody's part, the notice
   const { before, after } = whole
   const added = (table: string) => Number(after[table]) - Number(before[table])
   expect([before.versions, after.versions]).toEqual(["CHECKED -", "PUBLISHED 1"])
-  expect(["Itinerary", "Notice", "NoticeRecipient", "OutboxMessage", "AuditEntry"].map(added)).toEqual([
-    Number(after.Participation),
+  expect(["Notice", "NoticeRecipient", "OutboxMessage", "AuditEntry"].map(added)).toEqual([
     1,
     Number(after.Participation),
     Math.ceil(Number(after.Person) / 3),

@@ -4,11 +4,12 @@ import { noticeInput } from "@/lib/core/notices/schema"
 import { changeReplyDeadline } from "@/lib/core/notices/store/change-deadline"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import { db } from "@/lib/platform/db"
-import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { checkVersion, returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
 import { proposeVersion } from "@/lib/workflows/review/store/submit"
 import { freshDatabase } from "@/tests/support/database"
+import { allSchedules, notifiedChanges } from "@/tests/support/schedules"
 import { accepted, checked, codeOf, NOW, published } from "./flow"
 import { at, type SmallSession, smallSession } from "./session"
 
@@ -20,14 +21,11 @@ beforeEach(async () => {
   session = await smallSession(`${count++}`)
 })
 
+/** Everybody's schedule, with the changes that version `number` has told them. */
 const partsOf = async (number: number) => {
-  const rows = await db().itinerary.findMany({ where: { version: { eventId: session.eventId, number } } })
-  return new Map(
-    rows.map((row) => [
-      row.participationId,
-      { entries: row.entries as unknown as ItineraryEntry[], changes: row.changes as unknown as Change[] },
-    ]),
-  )
+  const changes = await notifiedChanges({ eventId: session.eventId, number })
+  const schedules = await allSchedules(session.eventId)
+  return new Map(Array.from(schedules, ([id, entries]) => [id, { entries, changes: changes.get(id) ?? [] }]))
 }
 const idOf = (name: string): string => session.people[name] ?? ""
 
@@ -131,7 +129,11 @@ describe("publishing", () => {
     const done = await published(session)
     expect(done).toMatchObject({ number: 2, affected: 0, mails: 0 })
     const after = await partsOf(2)
-    for (const [id, part] of after) expect(part).toEqual({ entries: before.get(id)?.entries, changes: [] })
+    for (const [id, part] of after)
+      expect(part).toEqual({
+        entries: before.get(id)?.entries.map((entry) => ({ ...entry, sequence: 1 })),
+        changes: [],
+      })
     expect(await db().notice.count({ where: { eventId: session.eventId } })).toBe(1)
   })
 
@@ -156,7 +158,7 @@ describe("publishing", () => {
       removed: true,
       sequence: 1,
     })
-    expect(parts.get(idOf("赵四"))?.changes).toEqual([{ code: "person_removed" }])
+    expect(parts.has(idOf("赵四"))).toBe(false)
     expect(await db().noticeRecipient.count({ where: { participationId: idOf("赵四") } })).toBe(0)
     const third = await published(session)
     expect(third.affected).toBe(0)

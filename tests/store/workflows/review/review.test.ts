@@ -20,6 +20,7 @@ import { previewInput } from "@/lib/workflows/review/schema"
 import { previewReview } from "@/lib/workflows/review/store/preview"
 import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
 import { freshDatabase } from "@/tests/support/database"
+import { allSchedules } from "@/tests/support/schedules"
 import { type LateDesk, lateDesk, later, saidBy } from "../late-change/desk"
 import { accepted, codeOf, NOW } from "../publishing/flow"
 import { at } from "../publishing/session"
@@ -238,9 +239,7 @@ test("a new name of a building is published, and is no move for anybody", async 
     Array(2).fill([expect.stringContaining("is now called 会议中心")]),
   )
   expect(accepted(await publish())).toMatchObject({ affected: 0, mails: 0 })
-  const { entries } = await db().itinerary.findFirstOrThrow({
-    where: { participationId: late.idOf("王伟"), version: { number: 2 } },
-  })
+  const entries = (await allSchedules()).get(late.idOf("王伟"))
   expect(entries).toMatchObject(Array(2).fill({ venue: "会议中心", sequence: 1 }))
 })
 

@@ -379,9 +379,9 @@ it("a meeting that moves asks again whoever had promised to come, and tells thos
 
   const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
   expect(valueIn(await callOffMeeting(clerk, { meetingId, revision }, NOW)).people).toBe(2)
-  const last = await db().itinerary.findFirst({
+  const last = await db().noticeRecipient.findFirst({
     where: { participationId: who },
-    orderBy: { version: { number: "desc" } },
+    orderBy: { id: "desc" },
   })
   expect(last.changes).toMatchObject([{ code: "meeting_cancelled" }])
 })

@@ -71,7 +71,7 @@ test("every table has its rows noted, except logs, messages, accounts and links"
   )
   expect(others.sort().join(" "), "a migration calls note_rows_of for a new table").toBe(
     "ApiCall ApiChange ApiToken AuditSeal BackupCopy BackupRun ChannelLookup ClaimToken Erasure FeedLink HandMessage HeardFact Invitation KnownLink LastReminder LinkCheck LinkUse Notice NoticeRecipient " +
-      "OutboxMessage PasswordLink PersonalLink RestoreHold RowChange SentBeforeRestore Session SignInAttempts StandingLink Step User WebhookDelivery",
+      "OutboxMessage PasswordLink PersonalLink RestoreHold RevisedEntry RowChange SentBeforeRestore Session SignInAttempts StandingLink Step User WebhookDelivery",
   )
 })
 

@@ -7,11 +7,11 @@ import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { HOLDING } from "@/lib/schedule/bookings/schema"
-import type { Detailed } from "../../rules/session-details"
+import { type Detailed, withDetails } from "../../rules/session-details"
 import { withPresence } from "../../rules/with-presence"
 import type { ItineraryEntry } from "../../schema"
-import { entriesFormat } from "../../schema/itinerary"
-import { withPublishedDetails } from "./details"
+import { loadSchedules } from "../schedules"
+import { publishedDetails } from "./details"
 import { type HandedOver, loadHandedOver } from "./handed-over"
 
 type PersonPart = {
@@ -144,19 +144,28 @@ export async function personFeed(
 ): Promise<PersonFeed | null> {
   const person = await db().person.findUnique({ where: { id: personId }, select: { name: true } })
   if (!person) return null
-  const stored = await db().$queryRaw<(Omit<PersonPart, "entries"> & { eventId: string; entries: unknown })[]>`
-    SELECT DISTINCT ON (pa.id) pa.id AS "participationId", e.id AS "eventId", e."shortTitle" AS event, v."publishedAt", i.entries
-    FROM "Participation" pa JOIN "Event" e ON e.id = pa."eventId"
-    JOIN "PlanVersion" v ON v."eventId" = e.id AND v.number IS NOT NULL
-    JOIN "Itinerary" i ON i."versionId" = v.id AND i."participationId" = pa.id
-    WHERE pa."personId" = ${personId} AND (${eventIds === null} OR e.id = ANY(${eventIds ?? []}::text[]))
-    ORDER BY pa.id, v.number DESC`
-  const presence = await presenceOfPeople(stored.map((part) => part.participationId))
+  const places = await db().participation.findMany({
+    where: { personId, eventId: eventIds ? { in: [...eventIds] } : undefined },
+    select: { id: true, event: { select: { shortTitle: true } } },
+    orderBy: { id: "asc" },
+  })
+  const schedules = await loadSchedules(
+    db(),
+    places.map(({ id }) => id),
+  )
+  const presence = await presenceOfPeople([...schedules.keys()])
   const parts: PersonPart[] = []
-  for (const { eventId, ...part } of stored) {
-    const { participationId } = part
-    const entries = withPresence(entriesFormat.open(part.entries), participationId, presence(participationId))
-    parts.push({ ...part, entries: await withPublishedDetails(eventId, entries) })
+  for (const { id: participationId, event } of places) {
+    const schedule = schedules.get(participationId)
+    if (!schedule) continue
+    const { version } = schedule
+    const entries = withPresence(schedule.entries, participationId, presence(participationId))
+    parts.push({
+      participationId,
+      event: event.shortTitle,
+      publishedAt: version.publishedAt,
+      entries: withDetails(entries, await publishedDetails(version), version.number),
+    })
   }
   const { bookings, handedOver } = await loadBookingLines({ people: { some: { personId } } }, parts, eventIds)
   const language = await personLanguage(personId)

@@ -2,7 +2,7 @@
 // gives, and recognises an earlier file by the fields that it lacks, or by values that are no longer written.
 
 import type { AnyRows } from "@/lib/kernel/tables/table"
-import type { EventFile } from "../../schema/file"
+import { type EventFile, FILE_VERSION } from "../../schema/file"
 import { withAbsentDays } from "./absent-days"
 import { withFreeSeating } from "./free-seating"
 import { withJoiningDetails } from "./joining-details"
@@ -27,8 +27,14 @@ const STEPS: readonly Step[] = [
   markMissingStates,
 ]
 
-/** The tables of a file that is yet to be validated, without their retired fields. */
-export function withoutRetiredFields(tables: unknown): unknown {
+/** A file that is yet to be validated, in the shape of today's version. Version 1 had a copy of the programme for each person. */
+export function inCurrentShape(file: { version?: unknown; tables?: unknown }): { version?: unknown; tables?: unknown } {
+  if (String(file.version) !== "1" || !(file.tables instanceof Object) || Array.isArray(file.tables)) return file
+  const { Itinerary: _, ...tables } = Object(file.tables)
+  return { ...file, version: FILE_VERSION, tables: withoutRetiredFields(tables) }
+}
+
+function withoutRetiredFields(tables: unknown): unknown {
   const stripped = Object.entries(RETIRED).flatMap(([name, fields]) => {
     const rows: unknown = Object(tables)[name]
     const strip = (row: unknown): unknown =>

@@ -139,7 +139,7 @@ describe("the outbox and a real mail server", () => {
       close: () => undefined,
       send: async ({ messageId }) => {
         sent.push(messageId)
-        now = new Date(now.getTime() + 5 * 60_000)
+        now = new Date(now.getTime() + 20_000)
         return { sent: true }
       },
     }
@@ -172,8 +172,8 @@ describe("the outbox and a real mail server", () => {
       },
     }
     await expect(drainOutbox(() => NOW, dies)).rejects.toThrow("killed")
-    expect(await drainOutbox(() => later(1), real), "still locked").toMatchObject({ sent: 0 })
-    expect(await drainOutbox(() => later(11), real)).toMatchObject({ sent: 1 })
+    expect(await drainOutbox(() => later(0.9), real), "still locked").toMatchObject({ sent: 0 })
+    expect(await drainOutbox(() => later(1), real)).toMatchObject({ sent: 1 })
     const ids = server.received.map((mail) => mail.messageId)
     expect(ids).toHaveLength(2)
     expect(new Set(ids).size).toBe(1)

@@ -3,6 +3,7 @@
 import { readRoll } from "@/lib/day/attendance/queries/roll"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { allSchedules } from "@/tests/support/schedules"
 
 /** Instants are milliseconds. */
 type Span = { from: number | null; to: number | null }
@@ -136,9 +137,6 @@ const RIDES = `SELECT request.id, "meetingId", "payerEventId" AS "eventId", ${sp
 const HOLDS = `SELECT "subjectKind", "subjectId", cause, CASE WHEN cause::text = 'MEETING' THEN "causeId" END AS "causeId", ${span('"from"', '"to"')}
   FROM "Occupancy" WHERE "subjectKind"::text <> 'PERSON'`
 
-const PAGES = `SELECT "participationId" AS id, entries FROM "Itinerary" WHERE "versionId" IN (
-  SELECT DISTINCT ON ("eventId") id FROM "PlanVersion" WHERE status = 'PUBLISHED' ORDER BY "eventId", number DESC)`
-
 const OF_CLOSED = ["MeetingState", "MeetingScope", "AgendaItem", "Register", "RegisterEntry"]
 const IS_CLOSED = `IN (SELECT "meetingId" FROM "MeetingState" WHERE phase::text = 'closed')`
 const CLOSED_ROWS = [
@@ -189,14 +187,12 @@ export async function readOffice(): Promise<Reading> {
     elections: 'SELECT "eventId", "meetingId", state FROM "Election"',
     lostSeats: `SELECT "meetingId", jsonb_array_elements_text(settings->'closed') AS "seatId" FROM "SeatingPlan"`,
     closedRows: CLOSED_ROWS,
-    pages: PAGES,
   }
   const lists = Object.entries(asked).map(
     ([name, sql]) => `(SELECT coalesce(jsonb_agg(found ORDER BY found::text), '[]') FROM (${sql}) found) AS "${name}"`,
   )
-  const [{ pages, ...tables }] = await db().$queryRawUnsafe<(Tables & { pages: { id: string; entries: unknown }[] })[]>(
-    `SELECT ${lists.join(", ")}`,
-  )
+  const pages = Array.from(await allSchedules(), ([id, entries]) => ({ id, entries }))
+  const [tables] = await db().$queryRawUnsafe<Tables[]>(`SELECT ${lists.join(", ")}`)
   const closedRolls = []
   for (const { eventId, id: meetingId } of tables.meetings.filter(({ closed }) => closed))
     closedRolls.push(

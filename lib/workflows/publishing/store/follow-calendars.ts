@@ -1,0 +1,24 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { inviteByMail } from "@/lib/session/invitations/store/send"
+import { asRemoved } from "@/lib/session/itineraries/rules/calendar-entries"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import { lostEntries, revisionsOf } from "@/lib/session/itineraries/rules/revisions"
+import { recordLostEntries } from "@/lib/session/itineraries/store/revised-entries"
+import type { VersionStep } from "../rules/addressees"
+
+/** Brings feeds and mailed invitations up to a new version. `newcomerIds`: the places with a new holder, who is sent all of theirs. */
+export async function followCalendars(
+  { tx, event, now }: Writing,
+  { before, after }: Pick<VersionStep, "before" | "after">,
+  newcomerIds: readonly string[],
+): Promise<void> {
+  const revisions = revisionsOf(before, after)
+  await recordLostEntries(tx, event.id, revisions)
+  const ofNewcomers = itinerariesOf(after, new Set(newcomerIds))
+  const parts = [...new Set([...revisions.keys(), ...ofNewcomers.keys()])].map((id) => {
+    const { was = [], is = [] } = revisions.get(id) ?? {}
+    const [present, lost] = [ofNewcomers.get(id) ?? is ?? [], lostEntries({ was, is }).map(asRemoved)]
+    return [id, lost.length > 0 ? [...present, ...lost] : present, was === null || ofNewcomers.has(id)] as const
+  })
+  await inviteByMail(tx, event, parts, now)
+}
