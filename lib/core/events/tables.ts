@@ -22,7 +22,7 @@ export const eventTables = {
       venueId: leftOut(perhaps("Venue")),
     },
     {
-      internal: "createdAt archivedAt number shared",
+      internal: "createdAt archivedAt number shared repliesAfter repliesThrough",
       nextTime: (event, next) => {
         const title = next.title || event.title
         const shortTitle = next.title ? nextShortTitle(event, title) : event.shortTitle

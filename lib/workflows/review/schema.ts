@@ -55,8 +55,24 @@ export const previewInput = reviewChoices.extend({
 })
 export type PreviewInput = z.output<typeof previewInput>
 
-/** `shown` identifies the preview. Without a review, everything is published with the proposed decisions. */
-const review = reviewChoices.extend({ shown: z.string().max(100) }).optional()
+/** What a preview has shown. */
+export type Shown = {
+  readonly draftRevision: number
+  /** The number of the version that was published then, or 0. */
+  readonly published: number
+  /** The keys of the parts that go out, and of those that stay in the draft. */
+  readonly included: readonly string[]
+  readonly held: readonly string[]
+  /** Each identifies a decision with its value, whether the user has changed it or not. */
+  readonly decisions: readonly string[]
+  readonly isBlocked: boolean
+  /** These identify all that follows, and who is told. Replies change both. */
+  readonly consequences: string
+  readonly recipients: string
+}
+
+/** `shown`: the preview's signed `Shown`. Without a review, everything is published with the proposed decisions. */
+const review = reviewChoices.extend({ shown: z.string().max(1_000_000) }).optional()
 export type Reviewed = NonNullable<z.output<typeof review>>
 
 export const submitInput = proposeInput.extend({ review })

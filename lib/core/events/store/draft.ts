@@ -42,11 +42,21 @@ export async function openDraft(
   const locked = await lockDraft(tx, actor, eventId, area)
   if (!locked.ok) return locked
   await keepClosed(tx, eventId)
-  await tx.event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
+  await raiseDraft(tx, eventId)
   return locked
 }
 
-/** Raises the revision of a draft whose plan changes by what a delegate does: they answer for themselves, but edit nothing. */
+const replies = new WeakSet<Tx>()
+
+/** Says that this transaction is an attendee's own reply. The revisions that it raises from now on void no preview. */
+export const markAsReply = (tx: Tx): void => void replies.add(tx)
+
+/** Raises the revision of a draft. Called by itself where the plan changes by an answer, and nobody edits it. */
 export async function raiseDraft(tx: Tx, eventId: string): Promise<void> {
-  await tx.event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
+  if (replies.has(tx))
+    await tx.$executeRaw`
+      UPDATE "Event" SET "draftRevision" = "draftRevision" + 1, "repliesThrough" = "draftRevision" + 1,
+        "repliesAfter" = CASE WHEN "repliesThrough" = "draftRevision" THEN "repliesAfter" ELSE "draftRevision" END
+      WHERE id = ${eventId}`
+  else await tx.event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
 }

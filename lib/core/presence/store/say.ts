@@ -4,7 +4,7 @@ import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
 import { takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
 import { hasEventBegun } from "@/lib/core/events/rules/under-way"
 import { eventSettings } from "@/lib/core/events/schema"
-import { raiseDraft } from "@/lib/core/events/store/draft"
+import { markAsReply, raiseDraft } from "@/lib/core/events/store/draft"
 import { recordOrigins, sourceOf } from "@/lib/core/people/store/origins"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
 import { recordWebhooks } from "@/lib/core/webhooks/store/record"
@@ -67,6 +67,8 @@ export async function sayPresence(
   now: Date,
 ): Promise<Outcome<Answered, AnswerRefusal>> {
   const { about } = input
+  // A reply from a calendar arrives in a job, which `editPlan` takes for the program's own edit.
+  if (isLinkHolder(actor)) markAsReply(tx)
   if (about.noticeId === null && (await isCalledOff(person.eventId, tx))) return refuse({ code: "called_off" })
   // The office may still enter what it was told in time.
   if (about.noticeId === null && isLinkHolder(actor) && (await isPastReplies(person.eventId, about.meetingId, now, tx)))

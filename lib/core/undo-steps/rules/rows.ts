@@ -33,7 +33,7 @@ export function netChanges(changes: readonly RowChange[], keyOf: KeyOf): RowChan
 /** The columns that a change has written, and that undo compares and takes back. */
 export function changedColumns(change: RowChange, { spared }: Pick<StepRules, "spared">): string[] {
   const { table, was, becomes } = change
-  const passed = [...COUNTERS, "updatedAt", ...(spared?.[table] ?? [])]
+  const passed = [...COUNTERS, "updatedAt", "repliesAfter", "repliesThrough", ...(spared?.[table] ?? [])]
   return Object.keys(rowOf(change)).filter(
     (column) => !passed.includes(column) && !(was && becomes && isSame(was[column], becomes[column])),
   )

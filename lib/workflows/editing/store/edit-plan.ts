@@ -1,6 +1,7 @@
+import { markAsReply } from "@/lib/core/events/store/draft"
 import { checkEventLimit } from "@/lib/core/guest-list/store/event-limit"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
@@ -20,6 +21,7 @@ const withConsequences =
     for (let tries = 1; ; tries += 1) {
       const known = expected
       const outcome = await commit(async (tx) => {
+        if (isLinkHolder(actor)) markAsReply(tx)
         const reporting = { tx, actor, now: given ?? clock.now() }
         const rest = await followLosses(reporting, known)
         await watchPlans(tx)

@@ -1,10 +1,9 @@
 import { isOfCongress } from "@/lib/core/events/rules/assembly"
-import { isSmallMeeting } from "@/lib/core/events/schema"
 import { factId, STAFF_PART } from "@/lib/core/notices/schema/heard"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { periodLabel } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
@@ -34,41 +33,23 @@ function isShiftAhead(shift: RotaShift, earlier: readonly FollowedMeetings[], no
   return [shift, ...earlier.map((meetings) => followMeeting(shift, meetings, now))].some(({ to }) => to > now)
 }
 
-async function loadWork(
-  { tx, event, plan, now }: PublishedReading,
-  earlier: readonly PlanSnapshot[],
-): Promise<StaffWork[]> {
+async function loadWork({ tx, event, now }: PublishedReading, earlier: readonly PlanSnapshot[]): Promise<StaffWork[]> {
   const tasks = [...(await loadTaskStates(tx, event.id)).values()].filter(
-    ({ ownerId, isOver, status }) => ownerId && (!isOver || status === "DONE"),
+    ({ ownerId, isOver, status, followsMeeting }) => ownerId && (!isOver || (status === "DONE" && followsMeeting)),
   )
-  // Those who are listed only for their tasks see nothing of the schedule.
-  const outsiders = await tx.participation.findMany({
-    where: { eventId: event.id, tasksOnly: true },
-    select: { id: true },
-  })
-  const isInsider = (id: string | null): id is string => id !== null && outsiders.every((other) => other.id !== id)
   const rota = await loadShifts(event.id, tx)
   const followed = earlier.map((before) => publishedMeetings(new Map(), before))
   const shifts = rota.shifts.filter((shift) => rota.isSent && isShiftAhead(shift, followed, toMinutes(now)))
   return [
     ...tasks.map(
-      ({ ownerId, helperIds, meetingId, startsAt, dueAt, isOver, followsMeeting }): StaffWork => ({
+      ({ ownerId, helperIds, meetingId, isOver }): StaffWork => ({
         kind: isOver ? "finishedTask" : "task",
-        ids: [ownerId, ...helperIds].filter(isInsider),
-        // Every task of a small meeting follows it.
-        meetingId: meetingId ?? ((isSmallMeeting(event) && plan.meetings[0]?.id) || null),
-        instants: [startsAt, dueAt].filter((at) => at !== null).map((at) => new Date(at)),
-        followsMeeting: !isOver || followsMeeting,
+        ids: [ownerId, ...helperIds].filter((id) => id !== null),
+        meetingId,
       }),
     ),
     ...shifts.map(
-      (shift): StaffWork => ({
-        kind: "shift",
-        ids: holderIdsOf([shift]),
-        meetingId: shift.meeting?.id ?? null,
-        instants: shift.cancelled ? [] : [shift.from, shift.to - 1].map((minute) => fromMinutes(minute)),
-        followsMeeting: true,
-      }),
+      (shift): StaffWork => ({ kind: "shift", ids: holderIdsOf([shift]), meetingId: shift.meeting?.id ?? null }),
     ),
   ]
 }
@@ -76,24 +57,22 @@ async function loadWork(
 async function loadWorkforce(reading: PublishedReading, earlier: readonly PlanSnapshot[]): Promise<Workforce> {
   const { tx, event } = reading
   const where = { eventId: event.id, category: "STAFF" as const, person: { isPlaceholder: false }, ...ON_LIST }
-  const staff = isOfCongress(event) ? await tx.participation.findMany({ where, select: { id: true } }) : null
-  const meetings = await tx.meeting.findMany({ where: { eventId: event.id }, select: { id: true, parentId: true } })
+  const staff = await tx.participation.findMany({ where, select: { id: true } })
   return {
-    staffIds: staff?.map(({ id }) => id) ?? null,
+    staffIds: staff.map(({ id }) => id),
     work: await loadWork(reading, earlier),
-    parentIds: new Map(meetings.map(({ id, parentId }) => [id, parentId])),
     presence: await presenceOf(event.id, tx),
     zone: event.zone,
   }
 }
 
-/** For each of the `earlier` plans, how the published one differs from it for staff. Callers check permissions. */
+/** For each of the `earlier` plans, how the published one differs from it for a congress's staff. Callers check permissions. */
 export async function loadStaffMoves(
   reading: PublishedReading,
   earlier: readonly PlanSnapshot[],
 ): Promise<StaffMove[][]> {
   const { event, plan, now } = reading
-  const moved = earlier.map((before) => findMovedMeetings(before, plan, now))
+  const moved = (isOfCongress(event) ? earlier : []).map((before) => findMovedMeetings(before, plan, now))
   if (moved.flat().length === 0) return earlier.map(() => [])
   const workforce = await loadWorkforce(reading, earlier)
   const rooms = [plan, ...earlier].flatMap((version) => version.rooms)

@@ -5,21 +5,17 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 type Meeting = PlanSnapshot["meetings"][number]
 export type MovedMeeting = { readonly was: Meeting; readonly is: Meeting }
 
-/** A task or shift. `meetingId`: the meeting that it follows. `instants`: when it begins, and when it ends or is due. */
+/** A task or shift whose people get messages of their own about the meeting `meetingId`. */
 export type StaffWork = {
   readonly kind: "shift" | "task" | "finishedTask"
   readonly ids: readonly string[]
   readonly meetingId: string | null
-  readonly instants: readonly Date[]
-  /** Whether its people get messages of their own about its meeting. */
-  readonly followsMeeting: boolean
 }
 
-/** What decides who hears of a move. `staffIds`: the listed staff, where they are one audience. `parentIds`: by the id of each part. */
+/** What decides who hears of a move. `staffIds`: a congress's listed staff, who work the whole session. */
 export type Workforce = {
-  readonly staffIds: readonly string[] | null
+  readonly staffIds: readonly string[]
   readonly work: readonly StaffWork[]
-  readonly parentIds: ReadonlyMap<string, string | null>
   readonly presence: Presence
   readonly zone: Zone
 }
@@ -33,36 +29,19 @@ export const findMovedMeetings = (before: PlanSnapshot, after: PlanSnapshot, now
       (["startsAt", "endsAt", "roomId", "cancelled"] as const).some((key) => was[key] !== is[key]),
     )
 
-const daysOf = ({ was, is }: MovedMeeting, zone: Zone): (string | null)[] =>
-  [was, is].map(({ startsAt }) => startsAt && dayOf(new Date(startsAt), zone))
-
 /** A shift tells its people of every move of its meeting, a task of all but a new end, and a finished task of a new room or day. */
-function tellsOf({ kind, meetingId, followsMeeting }: StaffWork, move: MovedMeeting, zone: Zone): boolean {
-  const { was, is } = move
-  if (meetingId !== is.id || !followsMeeting) return false
+function tellsOf({ kind, meetingId }: StaffWork, { was, is }: MovedMeeting, zone: Zone): boolean {
+  if (meetingId !== is.id) return false
   if (kind === "shift" || was.roomId !== is.roomId) return true
   if (kind === "task") return was.startsAt !== is.startsAt || was.cancelled !== is.cancelled
-  return new Set(daysOf(move, zone)).size > 1
-}
-
-/** Those with a shift or a task without a meeting on the move's days, and those with a task of its parent meeting. */
-function listWorkersBeside(move: MovedMeeting, { work, parentIds, zone }: Workforce): string[] {
-  const days = daysOf(move, zone)
-  return work
-    .filter(({ kind, meetingId, instants }) =>
-      kind === "shift" || meetingId === null
-        ? instants.some((instant) => days.includes(dayOf(instant, zone)))
-        : meetingId === parentIds.get(move.is.id),
-    )
-    .flatMap(({ ids }) => ids)
+  return new Set([was, is].map(({ startsAt }) => startsAt && dayOf(new Date(startsAt), zone))).size > 1
 }
 
 /** Participation ids. `awayIds`: those who are left out of `ids`, because they are on leave at a move's old and its new time. */
 export type StaffAudience = Readonly<Record<"ids" | "awayIds", ReadonlySet<string>>>
 
 /** The staff who hear of a move in no other way. */
-export function findStaffToTell(move: MovedMeeting, workforce: Workforce): StaffAudience {
-  const { staffIds, work, presence, zone } = workforce
+export function findStaffToTell(move: MovedMeeting, { staffIds, work, presence, zone }: Workforce): StaffAudience {
   const versions = [move.was, move.is]
   const informed = new Set([
     ...versions.flatMap(({ attend, chair, speak, serve }) => [...attend, ...chair, ...speak, ...serve]),
@@ -73,7 +52,7 @@ export function findStaffToTell(move: MovedMeeting, workforce: Workforce): Staff
       ({ id: meetingId, startsAt }) =>
         !startsAt || absentOf([id], presence, { meetingId, startsAt: new Date(startsAt) }).length > 0,
     )
-  const all = (staffIds ?? listWorkersBeside(move, workforce)).filter((id) => !informed.has(id))
+  const all = staffIds.filter((id) => !informed.has(id))
   return { ids: new Set(all.filter((id) => !isAway(id))), awayIds: new Set(all.filter(isAway)) }
 }
 

@@ -71,7 +71,7 @@ async function tellMoves(
 }
 
 /**
- * Tells the staff of the meetings that a version moves or cancels, and notes what those on leave miss. `last`: the version before it.
+ * Tells a congress's staff of the meetings that a version moves or cancels, and notes what those on leave miss. `last`: the version before it.
  * Callers check permissions.
  */
 export async function tellStaff(

@@ -2,6 +2,7 @@ import type { z } from "zod"
 import { makeMissingLinks } from "@/lib/core/accounts/store/link-rows"
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
+import { markAsReply } from "@/lib/core/events/store/draft"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { wantedBy } from "@/lib/core/guest-list/rules/own"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
@@ -79,6 +80,7 @@ export const confirmRegistration = (
       await tx.registration.update({ where: { id: entry.id }, data: { state: "PENDING" } })
       return accept("pending")
     }
+    markAsReply(tx)
     const opened = await openGuestList(tx, actor, eventId, now)
     return opened.ok ? admit(opened.value, entry) : opened
   })

@@ -1,6 +1,6 @@
 import { comesOfPlace, type FindingPlace } from "@/lib/workflows/late-change/rules/problems"
 import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
-import { keyOf, type Part, type PendingChange } from "../schema"
+import { keyOf, type PendingChange } from "../schema"
 import { changedPeople, type PlanPair, partsOfMeeting } from "./compare"
 
 type Blocker = { readonly noun: string; readonly code: string; readonly meetingIds: readonly string[] }
@@ -35,9 +35,6 @@ export function blockersOf<B extends Blocker>(
     return own.some((id) => meetingIds.includes(id)) && !isOfHeldPlace && !isOfHeldChart
   })
 }
-
-export const includedParts = (changes: readonly PendingChange[], heldKeys: ReadonlySet<string>): Part[] =>
-  changes.filter(({ key }) => !heldKeys.has(key)).flatMap(({ parts }) => parts)
 
 /** Whether a change is something that has happened to the plan, and not only an edit of the draft. */
 export const isLate = ({ parts }: PendingChange): boolean =>

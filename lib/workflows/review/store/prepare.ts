@@ -18,11 +18,12 @@ import type { Proposal } from "@/lib/workflows/publishing/store/propose"
 import { draftFindings, findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
 import { loadLateCharts } from "../queries/late-charts"
 import { loadPending } from "../queries/pending"
-import { blockersOf, changedMeetings, earlierBlockers, includedParts, isLate } from "../rules/blockers"
+import { blockersOf, changedMeetings, earlierBlockers, isLate } from "../rules/blockers"
 import { PlanPair } from "../rules/compare"
 import { heldParts } from "../rules/dependencies"
 import { withoutHeld } from "../rules/hold-back"
-import { type FollowUp, keyOf, type ReviewChoices } from "../schema"
+import { heldAfterReplies, keysOfPart, listDecisions } from "../rules/shown"
+import { type FollowUp, keyOf, type Part, type ReviewChoices, type Shown } from "../schema"
 import { followUp } from "./follow-up"
 
 export type Prepared = {
@@ -35,8 +36,8 @@ export type Prepared = {
   readonly tangled: readonly string[]
   /** The ids of the persons whom the decisions have put on the list. They differ in each preview. */
   readonly enlistedIds: readonly string[]
-  /** Identifies the draft, the changes and the decisions. */
-  readonly mark: string
+  /** What its preview shows. A version that is submitted already has none. */
+  readonly contents?: Omit<Shown, "recipients">
 }
 
 const loadBlockers = async ({ tx }: Writing, event: EventHead): Promise<JudgedFinding[]> =>
@@ -49,22 +50,31 @@ async function prepareFirst(writing: Writing): Promise<Outcome<Prepared>> {
   const { draftRevision } = event
   const proposal = { snapshot, draftRevision, lateChangeIds: await unpublishedChanges(tx, event.id) }
   const blockers = await loadBlockers(writing, event)
-  return accept({ event, proposal, followUps: [], blockers, tangled: [], enlistedIds: [], mark: String(draftRevision) })
+  const noChanges = { published: 0, included: [], held: [], decisions: [], consequences: "" }
+  const contents = { ...noChanges, draftRevision, isBlocked: blockers.length > 0 }
+  return accept({ event, proposal, followUps: [], blockers, tangled: [], enlistedIds: [], contents })
 }
 
 /**
  * Writes what follows from the changes that are not held back, and puts the next version together. Previewing, submitting and
  * publishing all begin here. The transaction is a `ledgerTransaction` that has locked the event for somebody who runs it.
+ * `beforeReplies`: the preview that is being confirmed, if attendees have replied since.
  */
-export async function prepareVersion(writing: Writing, choices: ReviewChoices): Promise<Outcome<Prepared>> {
+export async function prepareVersion(
+  writing: Writing,
+  choices: ReviewChoices,
+  beforeReplies?: Shown,
+): Promise<Outcome<Prepared>> {
   const { tx, actor, now } = writing
   const published = await latestPublished(tx, writing.event.id)
   if (!published) return prepareFirst(writing)
   const pending = await loadPending(tx, writing.event, published, now)
   if (pending.pair.is.meetings.length === 0) return refuse({ code: "nothing_to_publish" })
-  const heldKeys = heldParts(pending.changes, choices.held)
-  const parts = includedParts(pending.changes, heldKeys)
-  if (heldKeys.size > 0 && parts.length === 0) return refuse({ code: "all_held_back" })
+  const chosenKeys = heldParts(pending.changes, choices.held)
+  const heldKeys = beforeReplies ? heldAfterReplies(pending, chosenKeys, beforeReplies) : chosenKeys
+  const goesOut = ({ kind, id }: Part): boolean => !heldKeys.has(keyOf(kind, id))
+  const parts = pending.changes.flatMap((change) => change.parts).filter(goesOut)
+  if (!beforeReplies && heldKeys.size > 0 && parts.length === 0) return refuse({ code: "all_held_back" })
   // What follows is undone as a whole, by its record.
   keepNoSteps(tx)
   const followed = await followUp(writing, pending, parts, choices)
@@ -89,7 +99,10 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
   ]
   const records = pending.records.filter(({ id }) => lateChangeIds.includes(id))
   const authorIds = records.flatMap((change) => change.authorIds)
-  const isAllLate = parts.length > 0 && pending.changes.every((change) => heldKeys.has(change.key) || isLate(change))
+  const included = parts.flatMap((part) => keysOfPart(pending, part))
+  const seen = new Set(beforeReplies?.included ?? included)
+  const reviewed = pending.changes.filter((change) => change.parts.some(({ kind, id }) => seen.has(keyOf(kind, id))))
+  const isAllLate = reviewed.length > 0 && reviewed.every(isLate)
   const isReported = isAllLate && (records.length > 0 || parts.some(({ kind }) => kind === "return"))
   const proposal = {
     snapshot,
@@ -100,24 +113,33 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
     urgent:
       isReported ||
       (meetingIds.length > 0 && touchesSoon({ before: published.snapshot, after: snapshot }, meetingIds, now)),
-    heldBack: [...heldKeys],
+    // The next review offers what replies have left, because nobody has chosen to hold it back.
+    heldBack: [...(beforeReplies?.held ?? heldKeys)],
     coAuthorIds: [...new Set(authorIds)].filter((id) => id !== actorId(actor)),
   }
-  const keys = parts.map(({ kind, id }) => keyOf(kind, id))
   // What has happened is held up neither by costs or meals, nor by problems that were there before it.
-  const blockers = isAllLate
+  const ofDraft = isAllLate
     ? arisen(
         earlierBlockers(records.map(({ record }) => record)),
         readinessOf(await draftFindings(event, tx, read)).blockers.filter((blocker) => blocker.meetingIds.length > 0),
       )
     : await loadBlockers(writing, event)
+  const blockers = blockersOf(ofDraft, meetingIds, heldKeys)
   return accept({
     event,
     proposal,
     followUps,
     tangled,
     enlistedIds: enlisted.map(({ personId }) => personId),
-    blockers: blockersOf(blockers, meetingIds, heldKeys),
-    mark: fingerprint(JSON.stringify([writing.event.draftRevision, published.number, keys, marks])),
+    blockers,
+    contents: {
+      draftRevision: writing.event.draftRevision,
+      published: published.number,
+      included,
+      held: [...heldKeys],
+      decisions: listDecisions(followUps),
+      isBlocked: blockers.length + tangled.length > 0,
+      consequences: fingerprint(JSON.stringify([included, marks])),
+    },
   })
 }

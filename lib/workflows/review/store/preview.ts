@@ -15,7 +15,7 @@ import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { loadMessages } from "../queries/messages"
 import type { PreviewInput, ReviewPreview } from "../schema"
 import { type Prepared, prepareVersion } from "./prepare"
-import { shownOf } from "./submit"
+import { shownOf } from "./shown"
 
 /** As many problems as a preview names. */
 const NAMED = 5
@@ -27,8 +27,7 @@ async function findVersion(writing: Writing, input: PreviewInput): Promise<Outco
   const { tx, actor, event, now } = writing
   const where = { eventId: event.id, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
   const open = input.ofSubmitted && (await tx.planVersion.findFirst({ where, select: { id: true } }))
-  if (open)
-    return accept({ event, versionId: open.id, followUps: [], blockers: [], tangled: [], enlistedIds: [], mark: "" })
+  if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], tangled: [], enlistedIds: [] })
   const prepared = await prepareVersion(writing, input)
   if (!prepared.ok) return prepared
   const { proposal, ...trial } = prepared.value

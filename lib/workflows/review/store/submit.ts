@@ -1,11 +1,11 @@
 import type { Writing } from "@/lib/core/contracts/change"
+import { isEditedSince } from "@/lib/core/events/queries/edited-since"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { admitChecker } from "@/lib/core/events/store/checker"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { checkReplyDeadline } from "@/lib/core/notices/rules/reply-deadline"
-import { type Addressees, collectAddressees } from "@/lib/core/notices/store/tell-people"
+import { collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { type Actor, actorId } from "@/lib/kernel/actor"
-import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { collectConsequences } from "@/lib/platform/editing"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
@@ -15,30 +15,46 @@ import { type Published, publish } from "@/lib/workflows/publishing/store/publis
 import { checkerOfEvent, goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
 import { type PublishNowInput, type Reviewed, reviewChoices } from "../schema"
 import { type Prepared, prepareVersion } from "./prepare"
+import { fingerprintRecipients, readShown } from "./shown"
 
-/** What a preview has shown: the changes with their decisions, and who is told. */
-export const shownOf = (
-  { mark, enlistedIds }: Pick<Prepared, "mark" | "enlistedIds">,
-  { sent, toCall }: Addressees,
-): string => {
-  const ids = [...sent.keys(), ...toCall.keys()].filter((id) => !enlistedIds.includes(id))
-  return `${mark} ${fingerprint(ids.sort().join())}`
+/** `recipients`: whom its preview counted, unless replies have come since. */
+type Confirmed = Prepared & { readonly recipients?: string }
+
+function checkReady(prepared: Confirmed): Outcome<Confirmed> {
+  const [title] = prepared.tangled
+  if (title !== undefined) return refuse({ code: "chart_goes_along", title })
+  const count = prepared.blockers.length
+  return count > 0 ? refuse({ code: "not_ready", count }) : accept(prepared)
 }
 
-/** Refuses a version with open problems, and one that is not what its review showed. */
-async function prepareReviewed(writing: Writing, review: Reviewed | undefined): Promise<Outcome<Prepared>> {
+/**
+ * Refuses a version with open problems, and one that is not what its review showed. Replies since the preview may change who sits
+ * where and who is told, but no decision. A problem that they cause counts as if they had come just after the press.
+ */
+async function prepareReviewed(writing: Writing, review: Reviewed | undefined): Promise<Outcome<Confirmed>> {
+  const { tx, event } = writing
+  if (!review) {
+    const whole = await prepareVersion(writing, reviewChoices.parse({}))
+    return whole.ok ? checkReady(whole.value) : whole
+  }
+  const shown = readShown(event.id, review.shown)
+  if (!shown || (await isEditedSince(tx, event.id, shown.draftRevision))) return refuse({ code: "draft_changed" })
   // The review has listed them, so nobody is asked again.
-  if (review) collectConsequences(writing.tx)
-  const prepared = await prepareVersion(writing, review ?? reviewChoices.parse({}))
+  collectConsequences(tx)
+  const hasReplies = shown.draftRevision !== event.draftRevision
+  const prepared = await prepareVersion(writing, review, hasReplies ? shown : undefined)
   if (!prepared.ok) return prepared
-  const {
-    mark,
-    blockers,
-    tangled: [title],
-  } = prepared.value
-  if (review && !review.shown.startsWith(`${mark} `)) return refuse({ code: "draft_changed" })
-  if (title !== undefined) return refuse({ code: "chart_goes_along", title })
-  return blockers.length > 0 ? refuse({ code: "not_ready", count: blockers.length }) : prepared
+  const { contents, blockers } = prepared.value
+  const isAsShown =
+    contents?.published === shown.published &&
+    contents.decisions.every((decision) => shown.decisions.includes(decision)) &&
+    (hasReplies || contents.consequences === shown.consequences)
+  if (!isAsShown) return refuse({ code: "draft_changed" })
+  return checkReady(
+    hasReplies
+      ? { ...prepared.value, blockers: shown.isBlocked ? blockers : [] }
+      : { ...prepared.value, recipients: shown.recipients },
+  )
 }
 
 /**
@@ -68,7 +84,7 @@ export const proposeVersion = (
 
 /**
  * Publishes the next version in an event without a second person's check, or `ahead` of that check where the event allows it.
- * Refuses a draft that changed after the preview, other recipients than it showed, and a second press of the button.
+ * Refuses a draft that was edited after its page was loaded, anything else than the preview showed, and a second press of the button.
  */
 export const publishDraft = (actor: Actor, input: PublishNowInput, now: Date): Promise<Outcome<Published>> =>
   ledgerTransaction<Published, Refusal>(async (tx) => {
@@ -80,18 +96,18 @@ export const publishDraft = (actor: Actor, input: PublishNowInput, now: Date): P
     const isDirect = await goesOutUnchecked(actor, event, tx)
     const isAhead = !isDirect && ahead !== "" && event.settings.checkAfterwards && number > 0
     if (!isDirect && !isAhead) return refuse({ code: "check_comes_first" })
-    if (event.draftRevision !== input.draftRevision) return refuse({ code: "draft_changed" })
+    if (await isEditedSince(tx, event.id, input.draftRevision)) return refuse({ code: "draft_changed" })
     if (number >= input.number) return refuse({ code: "already_published", number })
     const wrongDeadline = checkReplyDeadline(answerBy, now, event)
     if (wrongDeadline) return refuse(wrongDeadline)
     const addressees = collectAddressees(tx)
     const prepared = await prepareReviewed({ tx, actor, event, now }, review)
     if (!prepared.ok) return prepared
-    const { proposal } = prepared.value
+    const { proposal, recipients } = prepared.value
     const about = isAhead ? { note: ahead, urgent: true } : { note: "" }
     const { versionId } = await writeProposal(tx, actor, prepared.value.event, { ...proposal, ...about }, now)
     const published = await publish(tx, actor, prepared.value.event, versionId, now, answerBy)
-    return review && review.shown !== shownOf(prepared.value, addressees)
+    return recipients && recipients !== fingerprintRecipients(prepared.value, addressees)
       ? refuse({ code: "draft_changed" })
       : accept(published)
   })

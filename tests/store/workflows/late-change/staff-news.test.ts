@@ -1,4 +1,4 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test, vi } from "vitest"
 import { recordReturn } from "@/lib/core/leave/store/periods"
 import { timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
@@ -8,6 +8,7 @@ import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { printChange } from "@/lib/workflows/late-change/store/papers"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { proposeVersion } from "@/lib/workflows/review/store/submit"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
@@ -51,21 +52,31 @@ async function staffedDesk(eventType: "congress" | "ordinary") {
   return { session, propose, publish, ofStaff }
 }
 
+test("at a congress, a published move goes in one text to the staff who hear of it in no other way", async () => {
+  const { propose, publish, ofStaff } = await staffedDesk("congress")
+  const change = await propose("15:00")
+  expect(await ofStaff()).toEqual([])
+  await publish(change)
+  const [matter] = await ofStaff()
+  expect(matter.open.map(({ name }) => name).sort()).toEqual(
+    ["叶青", "江涛", "白露", "潘婷", "罗敏", "孙莉", "周海燕"].sort(),
+  )
+  expect((await groupTextOf(matter, db()))?.text).toMatch(/代表团审议改为1月13日.*15:00.*第四会议室/)
+})
+
 test.each([
-  ["congress", ["叶青", "江涛", "白露", "潘婷", "罗敏", "孙莉", "周海燕"]],
-  ["ordinary", ["叶青", "江涛"]],
-] as const)(
-  "a published move goes in one text to the staff who hear of it in no other way: %s",
-  async (type, names) => {
-    const { propose, publish, ofStaff } = await staffedDesk(type)
-    const change = await propose("15:00")
-    expect(await ofStaff()).toEqual([])
-    await publish(change)
-    const [matter] = await ofStaff()
-    expect(matter.open.map(({ name }) => name).sort()).toEqual(names.toSorted())
-    expect((await groupTextOf(matter, db()))?.text).toMatch(/代表团审议改为1月13日.*15:00.*第四会议室/)
-  },
-)
+  ["congress", 1],
+  ["ordinary", 0],
+] as const)("somebody with an unrelated task on the day of a move: %s, %i mails", async (type, count) => {
+  vi.stubEnv("SMTP_URL", "smtp://mail.invalid")
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const { propose, publish } = await staffedDesk(type)
+  await db().person.updateMany({ where: { name: "叶青" }, data: { email: "ye@example.org" } })
+  await publish(await propose("15:00"))
+  await rewordOutbox(later(9))
+  const mails = await db().outboxMessage.findMany({ where: { payload: { path: ["to"], equals: "ye@example.org" } } })
+  expect(mails).toHaveLength(count)
+})
 
 test("staff who have not been told of a move hear only the last one, and nothing once it is reversed", async () => {
   const { session, propose, publish, ofStaff } = await staffedDesk("congress")

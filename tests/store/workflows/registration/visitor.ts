@@ -49,6 +49,12 @@ export async function registering(settings = {}) {
       NOW,
     )
   accepted(await setLink(settings))
+  return { ...forum, ...(await openLink(forum)), setLink }
+}
+
+/** What a visitor does at the registration link of a conference. */
+export async function openLink(forum) {
+  const { eventId } = forum
   const path = `/r/${(await db().registrationLink.findUniqueOrThrow({ where: { eventId } })).key}`
   const mails = async (to) =>
     (await db().outboxMessage.findMany({ orderBy: { number: "asc" } }))
@@ -60,5 +66,5 @@ export async function registering(settings = {}) {
     return request(path, { name, email, asksDays: "yes", days: THURSDAY, ...Object.fromEntries(chosen), ...more })
   }
   const confirm = async (email) => request(await linkIn(email), {})
-  return { ...forum, path, request, setLink, mails, linkIn, send, confirm }
+  return { path, request, mails, linkIn, send, confirm }
 }

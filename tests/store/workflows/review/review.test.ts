@@ -123,7 +123,7 @@ test("a preview keeps nothing, and shows the messages that publishing then write
   expect([messages.people, messages.byHandNames.toSorted()]).toEqual([3, ["周海燕", "王伟"]])
 })
 
-test("publishes nothing when an answer has come since the preview", async () => {
+test("publishes nothing when the office has approved leave since the preview", async () => {
   await move(late.session.debate, "15:00", "17:30")
   const { shown } = await preview()
   await takeLeave("赵四")

@@ -78,7 +78,7 @@ export function SubmitButtons({
   if (isDirect)
     return (
       <>
-        {/* An attendee's reply can stop the publication. A toast alone is missed, and the organiser leaves. */}
+        {/* A colleague's edit can stop the publication. A toast alone is missed, and the organiser leaves. */}
         {publish.refusal ? <span className="self-center text-seal text-sm">● {own("notPublished")}</span> : null}
         <Button tone="primary" busy={publish.busy} disabled={!review} onClick={() => publishNow()}>
           {review ? own("publish", { count: people }) : t("direct.publish")}

@@ -1,0 +1,168 @@
+import { describe, expect, test } from "vitest"
+import { askLeave } from "@/lib/core/leave/store/request"
+import { moveMeetings } from "@/lib/core/meetings/store/move"
+import { leaveFields } from "@/lib/core/presence/schema"
+import { toMinutes } from "@/lib/kernel/interval"
+import { db } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { saveRegistrationSettings } from "@/lib/workflows/registration/store/settings"
+import { listChanges } from "@/lib/workflows/review/queries/changes"
+import { heldAtFirst } from "@/lib/workflows/review/rules/offers"
+import { previewInput } from "@/lib/workflows/review/schema"
+import { previewReview } from "@/lib/workflows/review/store/preview"
+import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
+import { conference, NOW, THURSDAY } from "@/tests/store/core/guest-list/conference"
+import { freshDatabase } from "@/tests/support/database"
+import { accepted, codeOf } from "../publishing/flow"
+import { openLink, withMailAndClock } from "../registration/visitor"
+
+freshDatabase({ forEachTest: true })
+withMailAndClock()
+
+const PEOPLE = `Name,Email,Workshop
+Ann Young,ann@example.org,Maps
+Bo Chen,bo@example.org,Coins
+Cy Diaz,cy@example.org,Coins`
+
+/** A conference whose keynote Cy chairs. Its organiser has moved that, and has the review open. */
+async function reviewing({ isFirst = false } = {}) {
+  const forum = await conference()
+  const { actor, eventId } = forum
+  await forum.addProgramme()
+  accepted(await forum.addPeople(PEOPLE))
+  const meeting = (title) => db().meeting.findFirstOrThrow({ where: { eventId, title } })
+  const { id: meetingId } = await meeting("Keynote")
+  const participationId = await forum.idOf("Cy Diaz")
+  await db().meetingScope.create({ data: { meetingId, role: "CHAIR", kind: "PERSON", participationId, position: 9 } })
+  await db().meeting.update({ where: { id: meetingId }, data: { chairText: "Cy Diaz" } })
+  if (!isFirst) await forum.publish()
+  await forum.openForm()
+  accepted(await saveRegistrationSettings(actor, { eventId, isOn: true, needsApproval: false, privacyNote: "x" }, NOW))
+  async function move(title) {
+    const { id, revision, roomId, startsAt, endsAt } = await meeting(title)
+    const [from, to] = [startsAt, endsAt].map((at) => toMinutes(at) + 5)
+    accepted(await editPlan(moveMeetings)(actor, { eventId, moves: [{ meetingId: id, revision, roomId, from, to }] }))
+  }
+  await move("Keynote")
+  async function preview(held = []) {
+    const { draftRevision } = await forum.event()
+    const choices = previewInput.parse({ eventId, held })
+    const review = { ...choices, shown: accepted(await previewReview(actor, choices, NOW, "en")).shown }
+    const input = { eventId, draftRevision, number: isFirst ? 1 : 2, answerBy: null, review }
+    return {
+      review,
+      publish: () => publishDraft(actor, input, NOW),
+      propose: () => proposeVersion(actor, eventId, "", NOW, undefined, review),
+    }
+  }
+  const published = async (title) =>
+    (await latestPublished(db(), eventId)).snapshot.meetings.find((own) => own.title === title)
+  return { ...forum, ...(await openLink(forum)), move, meeting, preview, published }
+}
+
+async function shrinkStudio(seats: number) {
+  const { id, layouts } = await db().room.findFirstOrThrow({ where: { name: "Studio" } })
+  await db().room.update({
+    where: { id },
+    data: { layouts: JSON.parse(JSON.stringify(layouts).replace("300", String(seats))) },
+  })
+}
+
+const says = (name, reply) => async (forum) => accepted(await forum.answer(name, reply))
+const asksLeave = async ({ delegateOf, meeting }) => {
+  const fields = leaveFields.parse({ scope: `meeting:${(await meeting("Coins")).id}`, reason: "A call" })
+  accepted(await editPlan(askLeave)(await delegateOf("Bo Chen"), fields, null, NOW))
+}
+const registers = async ({ send, confirm }) => {
+  await send("Di Evans", "di@example.org")
+  await confirm("di@example.org")
+  expect(await db().participation.count({ where: { person: { name: "Di Evans" } } })).toBe(1)
+}
+
+/** Each with the kinds of the parts that it leaves for the next review. */
+const REPLIES = [
+  ["a yes", says("Ann Young", { answers: { Workshop: "Maps" } }), []],
+  ["a no", says("Ann Young", { reply: "DECLINED" }), []],
+  ["other days", says("Ann Young", { days: [THURSDAY], answers: { Workshop: "Maps" } }), []],
+  ["another workshop", says("Ann Young", { answers: { Workshop: "Coins" } }), []],
+  [
+    "a guest",
+    says("Ann Young", { guests: [{ name: "Ed Young", answers: {}, diet: "" }], answers: { Workshop: "Maps" } }),
+    ["person"],
+  ],
+  ["a registration", registers, ["person"]],
+  ["a request for leave", asksLeave, []],
+  ["the chair's no", says("Cy Diaz", { reply: "DECLINED" }), ["absence"]],
+] as const
+
+describe("after the preview", () => {
+  test.each(REPLIES)("%s lets the move go out once, and decides nothing", async (_, reply, waiting) => {
+    const forum = await reviewing()
+    const { publish } = await forum.preview()
+    await reply(forum)
+    accepted(await publish())
+    const { startsAt, chair } = await forum.published("Keynote")
+    expect([startsAt, chair]).toEqual(["2027-01-14T09:35:00.000Z", [await forum.idOf("Cy Diaz")]])
+    expect(await forum.unpublished()).toEqual(waiting)
+    expect(heldAtFirst(await listChanges(await forum.event(), NOW, "en"))).toEqual([])
+    const messages = await db().outboxMessage.count()
+    expect((await publish()).ok).toBe(false)
+    expect([await db().planVersion.count(), await db().outboxMessage.count()]).toEqual([2, messages])
+  })
+
+  test("no reply stops the first publication, and the chair's no waits for the next review", async () => {
+    const forum = await reviewing({ isFirst: true })
+    const { publish } = await forum.preview()
+    for (const [, reply] of REPLIES) await reply(forum)
+    accepted(await publish())
+    expect(await forum.unpublished()).toEqual(["absence"])
+    expect(codeOf(await publish())).toBe("already_published")
+  })
+
+  test("no reply stops a submission, or releases what was held back", async () => {
+    const forum = await reviewing()
+    await forum.move("Panel")
+    const { propose } = await forum.preview([`place:${(await forum.meeting("Panel")).id}`])
+    for (const [, reply] of REPLIES) await reply(forum)
+    const { versionId } = accepted(await propose())
+    const sentences = (await listChanges(await forum.event(), NOW, "en", versionId)).flatMap((own) => own.sentences)
+    expect(sentences.join()).toContain("Keynote")
+    expect(sentences.join()).not.toMatch(/Panel.*moves|Di Evans/)
+  })
+
+  test.each([false, true])("a colleague's edit between replies refuses the press (first: %s)", async (isFirst) => {
+    const forum = await reviewing({ isFirst })
+    const edits = [
+      () => forum.move("Keynote"),
+      async () => accepted(await forum.addPeople("Name,Email\nFay Gray,fay@example.org")),
+      async () => accepted(await forum.setCell("Bo Chen", "Workshop", "Maps")),
+    ]
+    for (const edit of edits) {
+      const { publish, propose } = await forum.preview()
+      await REPLIES[0][1](forum)
+      await edit()
+      await REPLIES[3][1](forum)
+      expect([codeOf(await publish()), codeOf(await propose())]).toEqual(["draft_changed", "draft_changed"])
+    }
+  })
+
+  test("a workshop that replies have overfilled does not stop the press", async () => {
+    const forum = await reviewing({ isFirst: true })
+    await shrinkStudio(2)
+    const { publish } = await forum.preview()
+    await REPLIES[3][1](forum)
+    expect(codeOf(await (await forum.preview()).publish())).toBe("not_ready")
+    accepted(await publish())
+  })
+
+  test("a reply does not excuse a problem that the preview has shown", async () => {
+    const forum = await reviewing({ isFirst: true })
+    await shrinkStudio(1)
+    const { publish, review } = await forum.preview()
+    await REPLIES[0][1](forum)
+    expect(codeOf(await publish())).toBe("not_ready")
+    review.shown = review.shown.replace('"isBlocked":true', '"isBlocked":false')
+    expect(codeOf(await publish())).toBe("draft_changed")
+  })
+})
