@@ -27,12 +27,12 @@ function needsDecision({ people }: PlanPair, { kind, id }: Part): boolean {
  */
 export function heldAfterReplies(pending: Pending, heldKeys: ReadonlySet<string>, shown: Shown): Set<string> {
   const included = new Set(shown.included)
-  const held = new Set([...heldKeys, ...shown.held])
+  const waitingKeys = new Set([...heldKeys, ...shown.held])
   return new Set(
     pending.changes
       .flatMap(({ parts }) => parts)
       .filter((part) => keysOfPart(pending, part).some((key) => !included.has(key)))
-      .filter((part) => held.has(keyOf(part.kind, part.id)) || needsDecision(pending.pair, part))
+      .filter((part) => waitingKeys.has(keyOf(part.kind, part.id)) || needsDecision(pending.pair, part))
       .map(({ kind, id }) => keyOf(kind, id)),
   )
 }

@@ -28,6 +28,7 @@ export function shownOf(previewed: Previewed, addressees: Addressees): string {
 /** Null unless a preview of this event has written the text. */
 export function readShown(eventId: string, text: string): Shown | null {
   const json = text.slice(text.indexOf(" ") + 1)
-  const [given, wanted] = [Buffer.from(text), Buffer.from(`${sign(eventId, json)} ${json}`)]
+  const given = Buffer.from(text)
+  const wanted = Buffer.from(`${sign(eventId, json)} ${json}`)
   return given.length === wanted.length && timingSafeEqual(given, wanted) ? JSON.parse(json) : null
 }
