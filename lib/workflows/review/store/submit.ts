@@ -38,12 +38,13 @@ async function prepareReviewed(writing: Writing, review: Reviewed | undefined): 
     return whole.ok ? checkReady(whole.value) : whole
   }
   const shown = readShown(event.id, review.shown)
-  if (!shown || (await isEditedSince(tx, event.id, shown.draftRevision))) return refuse({ code: "draft_changed" })
+  if (shown && (await isEditedSince(tx, event.id, shown.draftRevision))) return refuse({ code: "draft_changed" })
   // The review has listed them, so nobody is asked again.
   collectConsequences(tx)
-  const hasReplies = shown.draftRevision !== event.draftRevision
+  const hasReplies = shown !== null && shown.draftRevision !== event.draftRevision
   const prepared = await prepareVersion(writing, review, hasReplies ? shown : undefined)
   if (!prepared.ok) return prepared
+  if (!shown) return refuse({ code: "draft_changed" })
   const { contents, blockers } = prepared.value
   const isAsShown =
     contents?.published === shown.published &&

@@ -111,12 +111,12 @@ describe("after the preview", () => {
     expect([await db().planVersion.count(), await db().outboxMessage.count()]).toEqual([2, messages])
   })
 
-  test("no reply stops the first publication, and the chair's no waits for the next review", async () => {
+  test("no reply stops the first publication, which names no stand-in for a chair who has declined", async () => {
     const forum = await reviewing({ isFirst: true })
     const { publish } = await forum.preview()
     for (const [, reply] of REPLIES) await reply(forum)
     accepted(await publish())
-    expect(await forum.unpublished()).toEqual(["absence"])
+    expect((await forum.published("Keynote")).chair).toEqual([])
     expect(codeOf(await publish())).toBe("already_published")
   })
 
@@ -148,7 +148,8 @@ describe("after the preview", () => {
   })
 
   test("a workshop that replies have overfilled does not stop the press", async () => {
-    const forum = await reviewing({ isFirst: true })
+    const forum = await reviewing()
+    await forum.move("Coins")
     await shrinkStudio(2)
     const { publish } = await forum.preview()
     await REPLIES[3][1](forum)
