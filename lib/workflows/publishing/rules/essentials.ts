@@ -1,4 +1,5 @@
-import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
+import { oncePer, Recent } from "@/lib/kernel/recent"
+import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 
 /** The sessions that somebody can still go to, by time. */
 export const comingEntries = (entries: readonly ItineraryEntry[], now: Date): ItineraryEntry[] =>
@@ -9,6 +10,39 @@ export const comingEntries = (entries: readonly ItineraryEntry[], now: Date): It
 /** At most `most` rows of a schedule, in their order: the first one, which says when to come, and then those of the lowest rank. */
 export function chooseEssentials<Row>(rows: readonly Row[], most: number, rankOf: (row: Row) => number): Row[] {
   const [first, ...rest] = rows
-  const chosen = new Set([first, ...rest.sort((a, b) => rankOf(a) - rankOf(b))].slice(0, most))
+  const ranked = rest.map((row) => ({ row, rank: rankOf(row) })).sort((a, b) => a.rank - b.rank)
+  const chosen = new Set([first, ...ranked.map(({ row }) => row)].slice(0, most))
   return rows.filter((row) => chosen.has(row))
+}
+
+export const findBreakIds = oncePer(
+  ({ meetings }: PlanSnapshot): ReadonlySet<string> =>
+    new Set(meetings.filter(({ kind }) => kind === "BREAK").map(({ id }) => id)),
+)
+
+/** Within one plan, two entries with the same key read the same. These are all the values that depend on the reader. */
+const wordingKey = ({
+  meetingId,
+  open,
+  remote,
+  roomOnly,
+  seat,
+  role,
+  startsAt,
+  endsAt,
+  note,
+}: ItineraryEntry): string =>
+  open && !remote && !roomOnly && !seat
+    ? meetingId
+    : JSON.stringify([meetingId, open, remote, roomOnly, seat, role, startsAt, endsAt, note])
+
+/** Words each list of one plan's sessions once, because thousands of readers share it. The results must not be changed. */
+export function memoizeWording<Words>(
+  word: (sessions: readonly ItineraryEntry[]) => Words,
+): (sessions: readonly ItineraryEntry[]) => Words {
+  const known = new Recent<Words>(2000)
+  return (sessions) => {
+    const key = sessions.map(wordingKey).join()
+    return known.get(key) ?? known.set(key, word(sessions))
+  }
 }

@@ -7,6 +7,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { withoutJoinDetails } from "@/lib/kernel/joining/details"
 import { listed, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { oncePer } from "@/lib/kernel/recent"
 import { dayAndTime, fullDayLabel, instantOf } from "@/lib/kernel/zoned"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { seatWords, speechWords } from "@/lib/session/itineraries/rules/change-words"
@@ -15,7 +16,7 @@ import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { joinText, markRoomOnly } from "@/lib/session/itineraries/rules/online"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
-import { chooseEssentials, comingEntries } from "./essentials"
+import { chooseEssentials, comingEntries, findBreakIds, memoizeWording } from "./essentials"
 import { placeFor } from "./meeting-notice"
 
 /** Where an event begins for most: the first meeting that is open to all, or more than half as large as the largest. None once that has begun. */
@@ -82,40 +83,46 @@ type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; rea
 
 const MAX_SESSIONS = 12
 
-/** A person's coming sessions and their addresses. If there are too many, assigned sessions take priority over open ones, and those over breaks. */
-function scheduleLines(
-  entries: readonly ItineraryEntry[],
+/** Words people's coming sessions and their addresses. If there are too many, assigned sessions take priority over open ones, and those over breaks. */
+function scheduleLinesWriter(
   plan: PlanSnapshot,
   now: Date,
   { locale, t, changes }: Wording,
   hasLinks: boolean,
-): string[] {
-  const { zone } = plan.event
-  const coming = comingEntries(entries, now)
-  const rankOf = ({ meetingId, open }: ItineraryEntry): number =>
-    plan.meetings.find(({ id }) => id === meetingId)?.kind === "BREAK" ? 2 : open ? 1 : 0
-  const shown = hasLinks && coming.length > MAX_SESSIONS ? chooseEssentials(coming, MAX_SESSIONS, rankOf) : coming
-  const namesVenues = new Set(shown.map(({ venue }) => venue).filter(Boolean)).size > 1
-  const sessions = shown.map(({ startsAt, title, venue, room, seat, open, remote, ...details }) =>
-    [
-      dayAndTime(new Date(startsAt), zone, locale),
-      open ? t("published.optional", { title }) : title,
-      remote ? changes("online") : markRoomOnly(details, namesVenues ? placeOf({ venue, room }) : room, changes),
-      seat && seatWords(seat, changes),
-      joinText(details, changes),
-    ]
-      .filter(Boolean)
-      .join(" · "),
-  )
-  const addresses = new Set(
-    shown.flatMap(({ venue, room, address }) => {
-      if (address) return t("published.venueAddress", { venue, address })
-      const isOnlyRoom = shown.every((other) => other.room === room)
-      return venue && !namesVenues ? t("published.place", { place: isOnlyRoom ? placeOf({ venue, room }) : venue }) : []
-    }),
-  )
-  const count = coming.length - shown.length
-  return [...sessions, ...(count > 0 ? [t("published.moreSessions", { count })] : []), ...addresses]
+): (entries: readonly ItineraryEntry[]) => string[] {
+  const breakIds = findBreakIds(plan)
+  const rankOf = ({ meetingId, open }: ItineraryEntry): number => (breakIds.has(meetingId) ? 2 : open ? 1 : 0)
+  const lineWriter = (namesVenues: boolean): ((session: readonly ItineraryEntry[]) => string) =>
+    memoizeWording(([entry]) => {
+      const { startsAt, title, venue, room, seat, open, remote, ...details } = entry as ItineraryEntry
+      return [
+        dayAndTime(new Date(startsAt), plan.event.zone, locale),
+        open ? t("published.optional", { title }) : title,
+        remote ? changes("online") : markRoomOnly(details, namesVenues ? placeOf({ venue, room }) : room, changes),
+        seat && seatWords(seat, changes),
+        joinText(details, changes),
+      ]
+        .filter(Boolean)
+        .join(" · ")
+    })
+  const [withVenue, withRoom] = [lineWriter(true), lineWriter(false)]
+  return (entries) => {
+    const coming = comingEntries(entries, now)
+    const shown = hasLinks && coming.length > MAX_SESSIONS ? chooseEssentials(coming, MAX_SESSIONS, rankOf) : coming
+    const namesVenues = new Set(shown.map(({ venue }) => venue).filter(Boolean)).size > 1
+    const sessions = shown.map((entry) => (namesVenues ? withVenue : withRoom)([entry]))
+    const addresses = new Set(
+      shown.flatMap(({ venue, room, address }) => {
+        if (address) return t("published.venueAddress", { venue, address })
+        const isOnlyRoom = shown.every((other) => other.room === room)
+        return venue && !namesVenues
+          ? t("published.place", { place: isOnlyRoom ? placeOf({ venue, room }) : venue })
+          : []
+      }),
+    )
+    const count = coming.length - shown.length
+    return [...sessions, ...(count > 0 ? [t("published.moreSessions", { count })] : []), ...addresses]
+  }
 }
 
 /** The seats of all waiting `places` of the same unit as `id`. None for a person. */
@@ -216,7 +223,9 @@ export function ownPartLines(
 ): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording, isBrief?: boolean) => string[] {
   const rolesOf = roleLines(plan, now, assembly)
   const places = plan.people.filter(isPlaceholder)
-  return (id, entries, { locale, t, changes }, isBrief = false) => {
+  const scheduleLinesIn = oncePer((wording: Wording) => scheduleLinesWriter(plan, now, wording, hasLinks))
+  return (id, entries, wording, isBrief = false) => {
+    const { locale, t, changes } = wording
     const isUnit = places.some((place) => place.id === id)
     const wordSeat = ({ meetingId, seat }: ItineraryEntry): string => {
       const seats = isUnit ? unitSeatsAt(plan, places, id, meetingId) : seat ? [seat] : []
@@ -233,7 +242,7 @@ export function ownPartLines(
         ? withRemark(seat, title, locale)
         : t(isOnly ? "meeting.seat" : "published.seatAt", { seat, title })
     })
-    const { standsFor, roles } = rolesOf(id, { locale, t, changes })
+    const { standsFor, roles } = rolesOf(id, wording)
     const { mailsSchedule } = ASSEMBLIES[assembly]
     const listsSchedule = !isBrief && (mailsSchedule || (!hasLinks && !isOnly))
     const namesSeat = !listsSchedule || isUnit
@@ -243,7 +252,7 @@ export function ownPartLines(
     const links = listsSchedule || isBrief || isSmall ? [] : joiningLines(entries, now, changes)
     return [
       ...standsFor,
-      ...(listsSchedule ? scheduleLines(schedule, plan, now, { locale, t, changes }, hasLinks) : []),
+      ...(listsSchedule ? scheduleLinesIn(wording)(schedule) : []),
       ...(namesSeat ? seatLines : []),
       ...links,
       ...roles,

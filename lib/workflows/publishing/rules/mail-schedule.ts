@@ -17,7 +17,7 @@ import { publicEntries } from "@/lib/session/itineraries/rules/itineraries"
 import { findMainVenue } from "@/lib/session/itineraries/rules/main-venue"
 import { joinLines, joinText, markRoomOnly } from "@/lib/session/itineraries/rules/online"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { chooseEssentials, comingEntries } from "./essentials"
+import { chooseEssentials, comingEntries, findBreakIds, memoizeWording } from "./essentials"
 
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
 
@@ -37,11 +37,12 @@ const rowsOf = (entries: readonly ItineraryEntry[]): ItineraryEntry[][] => [
 ]
 
 /** An open session is not offered to somebody who is expected elsewhere for all of it. */
-const withoutRivals = (entries: readonly ItineraryEntry[]): ItineraryEntry[] =>
-  entries.filter(
-    ({ open, startsAt, endsAt }) =>
-      !open || !entries.some((own) => !own.open && own.startsAt === startsAt && own.endsAt >= endsAt),
+function withoutRivals(entries: readonly ItineraryEntry[]): ItineraryEntry[] {
+  const assigned = entries.filter(({ open }) => !open)
+  return entries.filter(
+    ({ open, startsAt, endsAt }) => !open || !assigned.some((own) => own.startsAt === startsAt && own.endsAt >= endsAt),
   )
+}
 
 const remarksOf = ({ dress, note }: ItineraryEntry, t: Translator<"notices">): string[] =>
   [dress && t("mail.dress", { dress }), note].filter(Boolean)
@@ -117,7 +118,7 @@ export function scheduleWriter(
   const mainVenue = findMainVenue(plan)
   const addresses = venueAddresses(branding, mainVenue, sessions)
   const subtitle = [datesText(plan.event, locale), mainVenue].filter(Boolean).join(" · ")
-  const breakIds = new Set(plan.meetings.filter(({ kind }) => kind === "BREAK").map(({ id }) => id))
+  const breakIds = findBreakIds(plan)
   // Thousands share each session, and formatting a date is slow.
   const starts = new Recent<Start>(1000)
   const startOf = ({ startsAt }: ItineraryEntry): Start => {
@@ -144,7 +145,7 @@ export function scheduleWriter(
       !entry.remote && (entry.venue === mainVenue || !entry.room) ? entry.room : whereFirst([entry]),
       changes,
     )
-  const wordRow = rowWriter({ startOf, roomOf, hasLinks }, { locale, t, changes })
+  const wordRow = memoizeWording(rowWriter({ startOf, roomOf, hasLinks }, { locale, t, changes }))
   /** Each of the reader's own sessions is an entry. A day with open sessions gets one more, which lists them all, or they would flood the calendar. */
   function calendarOf(participationId: string, coming: readonly ItineraryEntry[]): MailEntry[] {
     const groups = groupedBy(coming, (entry) =>
