@@ -262,13 +262,29 @@ export async function loadPlanNews(
             (locale: Locale): NewsLine => ({ ...write(key, since.version, fact, locale), ...ofInvitation }),
         )
         const changes = [...since.facts.values()].flatMap((fact) => fact.changes)
-        return [id, { lines, mail: (locale, worded) => mailOf(id, changes, worded, locale) }]
+        return [
+          id,
+          {
+            lines,
+            mail: (locale, worded) =>
+              mailOf(id, changes, worded, locale, [
+                ...new Set(Array.from(since.facts.values(), ({ before }) => before)),
+              ]),
+          },
+        ]
       }
       const lines = [
         ...daysOf(own.get(EVENT_DAYS)),
         ...[...own].flatMap(([key, versions]) => linesOf(id, key, versions)),
       ]
-      const mail: PlanNews["mail"] = (locale, worded) => mailOf(id, changesOf(id), worded, locale)
+      const mail: PlanNews["mail"] = (locale, worded) =>
+        mailOf(
+          id,
+          changesOf(id),
+          worded,
+          locale,
+          [...changed.values()].flatMap(({ before, changes }) => (before && changes.has(id) ? before : [])),
+        )
       return [id, { ...openings.get(id), lines, mail: lines.length > 0 ? mail : undefined }]
     }),
   )

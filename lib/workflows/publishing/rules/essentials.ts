@@ -1,11 +1,27 @@
+import type { Translator } from "next-intl"
 import { oncePer, Recent } from "@/lib/kernel/recent"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 
+/** The sessions that somebody has on their schedule, past ones included. */
+export const attendedEntries = (entries: readonly ItineraryEntry[]): ItineraryEntry[] =>
+  entries.filter(({ cancelled, removed, away }) => !cancelled && !removed && !away)
+
 /** The sessions that somebody can still go to, by time. */
 export const comingEntries = (entries: readonly ItineraryEntry[], now: Date): ItineraryEntry[] =>
-  entries
-    .filter(({ cancelled, removed, away, endsAt }) => !cancelled && !removed && !away && new Date(endsAt) > now)
+  attendedEntries(entries)
+    .filter(({ endsAt }) => Date.parse(endsAt) > now.getTime())
     .sort((a, b) => a.startsAt.localeCompare(b.startsAt))
+
+/** An open session is not offered to somebody who is expected elsewhere for all of it. */
+export function withoutRivals(entries: readonly ItineraryEntry[]): ItineraryEntry[] {
+  const assigned = entries.filter(({ open }) => !open)
+  return entries.filter(
+    ({ open, startsAt, endsAt }) => !open || !assigned.some((own) => own.startsAt === startsAt && own.endsAt >= endsAt),
+  )
+}
+
+export const remarksOf = ({ dress, note }: ItineraryEntry, t: Translator<"notices">): string[] =>
+  [dress && t("mail.dress", { dress }), note].filter(Boolean)
 
 /** At most `most` rows of a schedule, in their order: the first one, which says when to come, and then those of the lowest rank. */
 export function chooseEssentials<Row>(rows: readonly Row[], most: number, rankOf: (row: Row) => number): Row[] {

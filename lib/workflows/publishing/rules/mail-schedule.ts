@@ -1,23 +1,22 @@
 import type { Translator } from "next-intl"
 import { venueAddresses } from "@/lib/core/branding/rules/addresses"
-import { dayLines } from "@/lib/core/branding/rules/mail-text"
 import type { Branding } from "@/lib/core/branding/schema"
-import type { MailDay, MailEntry, MailRow } from "@/lib/core/branding/schema/mail"
+import type { MailDay, MailRow } from "@/lib/core/branding/schema/mail"
 import { datesText } from "@/lib/core/events/rules/days"
-import { entryUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import type { MailWords } from "@/lib/core/notices/rules/compose"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { Recent } from "@/lib/kernel/recent"
-import { dayLabel, dayOf, fullDayLabel, spanLabel, timeLabel } from "@/lib/kernel/zoned"
+import { dayLabel, fullDayLabel, spanLabel, timeLabel } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { publicEntries } from "@/lib/session/itineraries/rules/itineraries"
 import { findMainVenue } from "@/lib/session/itineraries/rules/main-venue"
 import { joinLines, joinText, markRoomOnly } from "@/lib/session/itineraries/rules/online"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { chooseEssentials, comingEntries, findBreakIds, memoizeWording } from "./essentials"
+import { chooseEssentials, comingEntries, findBreakIds, memoizeWording, remarksOf, withoutRivals } from "./essentials"
+import { calendarWriter } from "./mail-calendar"
 
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
 
@@ -29,23 +28,12 @@ const LONGEST_NOTE = 300
 export type ScheduleWords = Pick<MailWords, "title" | "subtitle" | "summary" | "days" | "more" | "calendar">
 export type ScheduleWriter = (participationId: string, entries: readonly ItineraryEntry[]) => ScheduleWords
 
-type Start = { readonly day: string; readonly label: string; readonly time: string }
+type Start = { readonly label: string; readonly time: string }
 
 /** Sessions that are open to all and begin together share a row. */
 const rowsOf = (entries: readonly ItineraryEntry[]): ItineraryEntry[][] => [
   ...groupedBy(entries, ({ open, startsAt, meetingId }) => (open ? startsAt : meetingId)).values(),
 ]
-
-/** An open session is not offered to somebody who is expected elsewhere for all of it. */
-function withoutRivals(entries: readonly ItineraryEntry[]): ItineraryEntry[] {
-  const assigned = entries.filter(({ open }) => !open)
-  return entries.filter(
-    ({ open, startsAt, endsAt }) => !open || !assigned.some((own) => own.startsAt === startsAt && own.endsAt >= endsAt),
-  )
-}
-
-const remarksOf = ({ dress, note }: ItineraryEntry, t: Translator<"notices">): string[] =>
-  [dress && t("mail.dress", { dress }), note].filter(Boolean)
 
 type RowParts = {
   readonly startOf: (entry: ItineraryEntry) => Start
@@ -126,7 +114,6 @@ export function scheduleWriter(
     if (known) return known
     const at = new Date(startsAt)
     return starts.set(startsAt, {
-      day: dayOf(at, zone),
       label: dayLabel(at, zone, locale),
       time: timeLabel(at, zone, locale),
     })
@@ -146,38 +133,13 @@ export function scheduleWriter(
       changes,
     )
   const wordRow = memoizeWording(rowWriter({ startOf, roomOf, hasLinks }, { locale, t, changes }))
-  /** Each of the reader's own sessions is an entry. A day with open sessions gets one more, which lists them all, or they would flood the calendar. */
-  function calendarOf(participationId: string, coming: readonly ItineraryEntry[]): MailEntry[] {
-    const groups = groupedBy(coming, (entry) =>
-      entryUid(participationId, entry.open ? startOf(entry).day : entry.meetingId),
-    )
-    return Array.from(groups, ([uid, group]): MailEntry => {
-      const [session] = group as [ItineraryEntry]
-      const own = session.open ? coming.filter((entry) => startOf(entry).day === startOf(session).day) : group
-      const first = { ...(own[0] as ItineraryEntry), open: session.open }
-      const isInOneRoom = own.every(({ room }) => room === first.room)
-      const end = new Date(Math.max(...own.map(({ endsAt }) => Date.parse(endsAt)))).toISOString()
-      const seat = first.seat && t("meeting.seat", { seat: seatWords(first.seat, changes) })
-      const isWhole = first.open || plan.meetings.length === 1
-      const lines = first.open
-        ? dayLines({ label: "", rows: rowsOf(own).map(wordRow) })
-        : [isWhole ? "" : title, joinText(first, changes), first.floor, seat, ...remarksOf(first, t)]
-      const text = lines.filter(Boolean).join("\n")
-      return {
-        uid,
-        start: first.startsAt,
-        end,
-        title: isWhole ? title : first.title,
-        place: whereFirst(isInOneRoom ? own : [{ ...first, room: "" }, ...own]),
-        text,
-      }
-    })
-  }
+  const wordRows = (own: readonly ItineraryEntry[]): MailRow[] => rowsOf(own).map(wordRow)
+  const calendarOf = calendarWriter({ plan, now }, { wordRows, whereFirst }, { locale, t, changes })
   return withLostChoices(plan, now, t, (participationId, entries) => {
     const coming = withoutRivals(comingEntries(entries, now))
     const [first] = coming
     if (!first) return { title, subtitle, calendar: [] }
-    const calendar = calendarOf(participationId, coming)
+    const calendar = calendarOf(participationId, entries)
     const from = new Date(first.startsAt)
     const day = fullDayLabel(from, zone, locale)
     if (coming.length === 1) {

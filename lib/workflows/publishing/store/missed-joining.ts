@@ -12,7 +12,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { inviteByMail } from "@/lib/session/invitations/store/send"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { loadSeriesIds } from "@/lib/session/series/queries/series"
 import { loadChangeMails } from "../queries/change-mails"
 import { loadMissedJoining } from "../queries/missed-joining"
@@ -65,6 +65,16 @@ async function startCatchUps({ writing, ids }: Returns): Promise<CatchUp[]> {
   })
 }
 
+const withFormerTimes = (plan: PlanSnapshot, changes: readonly Change[]): PlanSnapshot => ({
+  ...plan,
+  meetings: plan.meetings.map((meeting) => {
+    const move = changes.find((change) => change.code === "time_changed" && change.meetingId === meeting.id)
+    return move?.code === "time_changed"
+      ? { ...meeting, startsAt: move.beforeStartsAt, endsAt: move.beforeEndsAt }
+      : meeting
+  }),
+})
+
 /** Writes one person's message. Its calendar file replaces the last one, so it has every session that they come to again. */
 async function tellCatchUp({ writing, plan, id }: CatchUp, missed: readonly MissedJoining[]): Promise<void> {
   const { tx, event, now } = writing
@@ -72,6 +82,7 @@ async function tellCatchUp({ writing, plan, id }: CatchUp, missed: readonly Miss
   const returned = withReturns(plan, id, (occasion) => isHere(presence, id, occasion))
   const mailOf = await loadChangeMails({ ...writing, plan: returned }, [id])
   const changes = missed.flatMap((own) => own.changes)
+  const heardPlans = [plan, withFormerTimes(returned, changes)]
   const until = Math.max(...missed.map(({ entry }) => toMinutes(new Date(entry.endsAt))))
   const words = (locale: Locale): ToldWords => {
     const t = wordsFor(locale, "changes")
@@ -82,7 +93,7 @@ async function tellCatchUp({ writing, plan, id }: CatchUp, missed: readonly Miss
       lines,
       whole: { until },
       short: { kind: "notice", gist: lines.join(" ") },
-      mail: () => ({ ...mailOf(id, changes, [], locale), asksForReply: false }),
+      mail: () => ({ ...mailOf(id, changes, [], locale, heardPlans), asksForReply: false }),
     }
   }
   await tellPeople(tx, event, { key: `change:${newId()}`, to: [id], words }, now)

@@ -106,7 +106,12 @@ it("an invitation says when and where to be first, under the organiser's name, a
   expect(mail.html.match(/(?:src=|url\(|@import)[^ ]*/g)).toEqual(['src="cid:logo@huiwu"'])
   expect(mail.attachments.find(({ contentId }) => contentId === "<logo@huiwu>").mimeType).toBe("image/png")
   expect(calendarOf(mail)).toMatchObject([
-    { dtstart: `${THURSDAY}T08:00:00Z`, dtend: `${THURSDAY}T10:00:00Z`, summary: "Forum", location: "1 Quay Street" },
+    {
+      dtstart: `${THURSDAY}T08:00:00Z`,
+      dtend: `${THURSDAY}T09:00:00Z`,
+      summary: "Forum",
+      location: "Refectory, 1 Quay Street",
+    },
     { dtstart: `${THURSDAY}T09:00:00Z`, summary: "Keynote", location: "Hall, 1 Quay Street" },
     { dtstart: `${FRIDAY}T11:00:00Z`, dtend: `${FRIDAY}T12:00:00Z` },
   ])

@@ -8,7 +8,7 @@ const DOMAIN = "@huiwu"
 /** The UID of our rows in subscribed calendars. It never changes. */
 export const feedUid = (id: string): string => `${id}${DOMAIN}`
 
-/** The UID of an entry in the calendar files of a person's mails. `key`: the session's id, or the day of open sessions. */
+/** The UID of an entry in the calendar files of a person's mails. `key`: the session's id, or the day of open sessions, with a number from its second part on. */
 export const entryUid = (participationId: string, key: string): string => feedUid(`mail.${key}.${participationId}`)
 
 /** The place in a feed begins with the room and continues with floor and address. The longest matching title wins. */
