@@ -75,6 +75,7 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
       joining(`fields.${field}`),
       meeting[field] === HIDDEN_LINK ? joining("hidden") : (meeting[field] ?? ""),
     ]),
+    [t("opening"), meeting.opensEvent ? t("opensEvent") : ""],
     [t("track"), meeting.track ?? ""],
     [
       t("scope"),

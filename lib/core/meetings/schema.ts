@@ -87,6 +87,8 @@ export type MeetingPlan = Partial<JoinDetails> & {
   track?: string
   /** People sit where they like. */
   freeSeating?: boolean
+  /** It opens the event. See `findEventStart`. */
+  opensEvent?: boolean
   /** A speaker has dropped out, and nobody took over. See `lacksSpeaker`. */
   lostSpeaker?: boolean
   scopes: readonly ScopeItem[]
@@ -177,6 +179,7 @@ const meetingFields = z.object({
   description: z.string().trim().max(LONGEST_DESCRIPTION).optional(),
   track: z.string().trim().max(LONGEST_TRACK).optional(),
   freeSeating: z.boolean().optional(),
+  opensEvent: z.boolean().optional(),
   /** Existing items to remove that the text does not name (e.g. speakers from an imported programme). */
   without: z
     .array(z.object({ role: z.enum(SCOPE_ROLES), kind: z.enum(SCOPE_KINDS), ref: z.string().max(200) }))

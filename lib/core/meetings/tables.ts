@@ -51,6 +51,7 @@ export const meetingTables = {
       description: prose(),
       track: prose(),
       freeSeating: flag,
+      opensEvent: flag,
       lostSpeaker: flag,
       scopeText: prose(),
       chairText: prose(),

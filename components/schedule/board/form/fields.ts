@@ -1,5 +1,5 @@
 import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
-import { proposeFreeSeating } from "@/lib/core/meetings/rules/propose"
+import { proposeFreeSeating, proposeOpensEvent } from "@/lib/core/meetings/rules/propose"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindOfTitle } from "@/lib/core/meetings/schema/kinds"
 import { formTime } from "@/lib/kernel/clock-change"
@@ -24,6 +24,7 @@ export type MeetingFields = JoinDetails & {
   description: string
   track: string
   freeSeating: boolean
+  opensEvent: boolean
   scopeText: string
   chairText: string
   note: string
@@ -56,6 +57,7 @@ export function fieldsOf(
     description: meeting?.description ?? "",
     track: meeting?.track ?? "",
     freeSeating: meeting?.freeSeating ?? false,
+    opensEvent: meeting?.opensEvent ?? false,
     scopeText: meeting?.scopeText ?? "",
     chairText: meeting?.chairText ?? "",
     note: meeting?.note ?? "",
@@ -71,9 +73,14 @@ export const askOfFields = (fields: MeetingFields) => ({
   roomId: fields.roomId || null,
 })
 
-/** The fields of a new session with the kind and the seating that its title suggests, unless the user has `chosen` them. */
+/** The fields of a new session with the kind, the seating and the mark of the opening that its title suggests, unless the user has `chosen` them. */
 export function withProposals(fields: MeetingFields, chosen: ReadonlySet<string>, assembly: Assembly): MeetingFields {
   const kind = chosen.has("kind") ? fields.kind : kindOfTitle(fields.title, traitsOf(assembly))
   const session = { title: fields.title, kind, from: null, to: null }
-  return { ...fields, kind, freeSeating: chosen.has("freeSeating") ? fields.freeSeating : proposeFreeSeating(session) }
+  return {
+    ...fields,
+    kind,
+    freeSeating: chosen.has("freeSeating") ? fields.freeSeating : proposeFreeSeating(session),
+    opensEvent: chosen.has("opensEvent") ? fields.opensEvent : proposeOpensEvent(session),
+  }
 }

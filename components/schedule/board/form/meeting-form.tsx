@@ -14,7 +14,7 @@ import type { Scene } from "../scene"
 import type { ScheduleActions } from "../types"
 import { ArrangingFields } from "./arranging-fields"
 import { MorePlaceFields, PlaceFields } from "./place-fields"
-import { isBilled, ProgrammeFields, SeatingField } from "./programme-fields"
+import { isBilled, OpeningField, ProgrammeFields, SeatingField } from "./programme-fields"
 import { SinglePeople } from "./single-people"
 import { type MeetingDraft, useMeetingForm } from "./use-meeting-form"
 
@@ -102,6 +102,7 @@ export function MeetingForm({
               maxLength={200}
               onChange={put("chairText")}
             />
+            <OpeningField form={form} />
             <MorePlaceFields scene={scene} form={form} />
             <SinglePeople
               eventId={scene.eventId}

@@ -122,3 +122,18 @@ export function SeatingField({ scene, form }: Props): ReactNode {
     </div>
   )
 }
+
+/** Whether notices give this session as the event's start. */
+export function OpeningField({ form }: Pick<Props, "form">): ReactNode {
+  const t = useTranslations("schedule.form")
+  return (
+    <div className="sm:col-span-6">
+      <CheckField
+        label={t("opensEvent")}
+        checked={form.fields.opensEvent}
+        onChange={({ target }) => form.set({ opensEvent: target.checked })}
+      />
+      {form.fields.opensEvent ? <p className="m-0 text-ink-2 text-sm">{t("opensEventHint")}</p> : null}
+    </div>
+  )
+}

@@ -41,6 +41,7 @@ export const stateOf = (meeting: MeetingPlan): MeetingState => ({
   track: meeting.track ?? "",
   ...pickJoinDetails(meeting),
   freeSeating: meeting.freeSeating ?? false,
+  opensEvent: meeting.opensEvent ?? false,
 })
 
 type Field = keyof MeetingState

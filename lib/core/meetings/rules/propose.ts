@@ -27,3 +27,16 @@ export function proposeFreeSeating({
     (INFORMAL.test(title) && !FORMAL_MEAL.test(title))
   )
 }
+
+const OPENING_IN_CHINESE = /开幕(?:式|会|大会|典礼|致辞)?(?:$|[ ）):：（(、，暨及与和])/
+const PREPARATION = /彩排|预演|演练|筹备/
+const OPENING_IN_ENGLISH =
+  /^(?:welcome (?:and|&) |official |conference )?opening(?: (?:plenary|ceremony|keynote|session|remarks|address)){0,3}(?:$| ?[,:(]| (?:and|&|[-–—]) )/i
+const FIRST_PLENARY = /第[一1]次[全大]/
+
+/** Whether a new session probably opens its event. The user can correct this, and only the stored value counts. */
+export const proposeOpensEvent = ({ title, kind }: Pick<MeetingPlan, "title" | "kind">): boolean =>
+  !["REGISTRATION", "PREPARATORY"].includes(kind) &&
+  ((OPENING_IN_CHINESE.test(title) && !PREPARATION.test(title)) ||
+    OPENING_IN_ENGLISH.test(title) ||
+    (kind === "PLENARY" && FIRST_PLENARY.test(title)))

@@ -40,6 +40,7 @@ export type MeetingSummary = {
   description: string
   track: string
   freeSeating: boolean
+  opensEvent: boolean
   note: string
   dress: string
   cancelled: boolean
@@ -73,6 +74,7 @@ export function summaryOf(
     description: meeting.description ?? "",
     track: meeting.track ?? "",
     freeSeating: meeting.freeSeating ?? false,
+    opensEvent: meeting.opensEvent ?? false,
     note,
     dress,
     cancelled,

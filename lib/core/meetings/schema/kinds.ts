@@ -137,14 +137,14 @@ const EVERYDAY_TITLES: readonly (readonly [RegExp, MeetingKind])[] = [
   [/\b(?:keynote|talks?|lecture)(?: \w{1,2})?$|(?:演讲|讲座|主旨报告)$/i, "TALK"],
 ]
 
-/** The kind that a title says beyond doubt, up to a colon: 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. An ordinary event also gets everyday kinds. This only proposes a kind at entry. */
+/** The kind that a title says beyond doubt, up to a colon: 代表报到, 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. An ordinary event also gets everyday kinds. This only proposes a kind at entry. */
 export function kindOfTitle(title: string, { followsCongressRules } = { followsCongressRules: true }): string {
   const plain = (title.split(/[:：]/u)[0] ?? "")
     .replace(/[(（][^()（）]{0,20}[)）]|第[\d一二三四五六七八九十]{1,3}次|\s/g, "")
     .replace(/^.{1,20}(?=代表团)/, "")
   const kind = BY_WORD.get(plain.toLowerCase()) ?? "OTHER"
   if (kindRules(kind).order !== "free") return kind
-  if (followsCongressRules) return "OTHER"
+  if (followsCongressRules) return plain.endsWith("报到") ? "REGISTRATION" : "OTHER"
   const head = (title.split(/[:：(（]| [-–—] /u)[0] ?? "").trim()
   return EVERYDAY_TITLES.find(([pattern]) => pattern.test(head))?.[1] ?? "OTHER"
 }

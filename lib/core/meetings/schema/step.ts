@@ -53,6 +53,7 @@ const stateV1 = z.object({
   track: text.optional(),
   ...frozenJoinDetails,
   freeSeating: z.boolean().optional(),
+  opensEvent: z.boolean().optional(),
 })
 export type MeetingState = z.output<typeof stateV1>
 

@@ -2,7 +2,7 @@ import type { Tx } from "@/lib/platform/db"
 import { matchedRoomId } from "../rules/exchange/match-rooms"
 import type { ProgrammeItem, ProgrammePlan, ProgrammeValues } from "../rules/exchange/plan-programme"
 import { withMadeRooms } from "../rules/import/by-hand"
-import { proposeFreeSeating } from "../rules/propose"
+import { proposeFreeSeating, proposeOpensEvent } from "../rules/propose"
 import { asDate, scopeRows } from "./write"
 
 /** The main room and the others, with the ids of those that were just made. */
@@ -47,6 +47,7 @@ export async function writeProgramme(
       position: first + index,
       imported: withMadeRooms(told, made),
       freeSeating: proposeFreeSeating(values),
+      opensEvent: proposeOpensEvent(values),
       ...columns(values, made, now),
     })),
   })

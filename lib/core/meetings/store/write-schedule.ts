@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto"
 import type { Tx } from "@/lib/platform/db"
 import { withMadeRooms } from "../rules/import/by-hand"
 import type { ScheduleWrites } from "../rules/import/judge"
-import { proposeFreeSeating } from "../rules/propose"
+import { proposeFreeSeating, proposeOpensEvent } from "../rules/propose"
 import { roomIdsOf } from "../rules/rooms"
 import { asDate, scopeRows } from "./write"
 
@@ -35,7 +35,7 @@ export async function writeSchedule(
       otherRoomIds,
       track,
       description,
-      ...(action === "create" && { freeSeating: proposeFreeSeating(entry) }),
+      ...(action === "create" && { freeSeating: proposeFreeSeating(entry), opensEvent: proposeOpensEvent(entry) }),
       layout,
       scopeText,
       chairText,

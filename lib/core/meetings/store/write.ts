@@ -11,7 +11,7 @@ import { callsIn, checkCall } from "../rules/item-calls"
 import { joiningAndTexts } from "../rules/joining-texts"
 import { meetingScopes } from "../rules/meeting-scopes"
 import { slotOf } from "../rules/meeting-time"
-import { proposeFreeSeating } from "../rules/propose"
+import { proposeFreeSeating, proposeOpensEvent } from "../rules/propose"
 import { roomIdsOf } from "../rules/rooms"
 import { makesRing } from "../rules/tree"
 import { waitsInRing } from "../rules/waits"
@@ -37,6 +37,7 @@ export type Checked = {
     description: string
     track: string
     freeSeating: boolean
+    opensEvent: boolean
     scopeText: string
     chairText: string
     note: string
@@ -105,6 +106,7 @@ export async function checkFields(
     layout: texts.layout,
     track: texts.track ?? before?.track ?? "",
     freeSeating: texts.freeSeating ?? before?.freeSeating ?? proposeFreeSeating({ ...texts, from, to }),
+    opensEvent: texts.opensEvent ?? before?.opensEvent ?? proposeOpensEvent(texts),
     scopeText: rewriteCalls(texts.scopeText),
     chairText: texts.chairText,
     dress: texts.dress,

@@ -1,7 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Tx } from "@/lib/platform/db"
 import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
-import { changesBetween } from "../rules/draft"
+import { changesBetween } from "../rules/changes"
 
 type Changes = ReturnType<typeof changesBetween>
 

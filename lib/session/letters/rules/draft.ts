@@ -4,6 +4,7 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { EventPart } from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { describeCalls } from "@/lib/core/meetings/rules/call-text"
+import { findEventStart } from "@/lib/core/meetings/rules/event-start"
 import { isOnlineOnly } from "@/lib/core/meetings/rules/remote"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
@@ -16,14 +17,11 @@ import { roomInVenue } from "@/lib/core/venues/rules/room-title"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { clauses, enumerated, phrases } from "@/lib/kernel/listed"
-import { officialDate, officialSpan, officialTime } from "@/lib/kernel/official/dates"
+import { officialDate, officialTime } from "@/lib/kernel/official/dates"
 import { placeIn } from "@/lib/kernel/official/place"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
-import type { Zone } from "@/lib/kernel/zoned"
 import { timeOf } from "@/lib/kernel/zoned"
-import type { CalendarVersion, EventLine } from "@/lib/session/itineraries/rules/event-lines"
-import { eventLines } from "@/lib/session/itineraries/rules/event-lines"
 import type { LetterContent, LetterKind } from "../schema"
 import { type letterContent, PLANNED_PARTS } from "../schema"
 import { noticePeriod } from "./notice-period"
@@ -44,7 +42,7 @@ export const meetingsOfLetter = ({ plan }: PlanPart, meetingId: string | null) =
   scheduledOf(plan.meetings).filter(({ id }) => meetingId === null || id === meetingId)
 
 const sentence = (text: string): string => text && `${text}。`
-const numbered = (lines: readonly string[]): string =>
+export const numbered = (lines: readonly string[]): string =>
   lines
     .map((text, at) => (lines.length > 1 ? `${at + 1}．${text}` : text) + (at === lines.length - 1 ? "。" : "；"))
     .join("\n")
@@ -56,19 +54,45 @@ const rolesIn = ({ event }: LetterContext) => ({
   INVITED: "特邀：有关人员",
 })
 
+/** Without plenaries, a letter speaks of all its meetings. */
+function mainMeetings(context: LetterContext, meetingId: string | null): ReturnType<typeof meetingsOfLetter> {
+  const all = meetingsOfLetter(context, meetingId)
+  return all.some(isPlenary) ? all.filter(isPlenary) : all
+}
+
+/** The true ways to say when the meetings are, the best first: by a congress's 报到 and 开幕, and by the first main meeting. */
+function timeSentences(context: LetterContext, meetingId: string | null): string[] {
+  const { event } = context
+  const all = meetingsOfLetter(context, meetingId)
+  const [first] = mainMeetings(context, meetingId)
+  if (!first) return [""]
+  const at = ({ from }: { readonly from: number }): string => officialTime(fromMinutes(from), event.zone)
+  const lastDay = officialDate(fromMinutes(all.at(-1)?.from ?? 0), event.zone)
+  const span = sentence(at(first) + (at(first).startsWith(lastDay) ? "" : `开始，${lastDay}结束`))
+  const { registrations, opening } = findEventStart(all)
+  if (meetingId !== null || !isOfCongress(event) || !opening?.opensEvent) return [span]
+  const [registration] = registrations
+  const arrival = registration
+    ? `${at(registration)}报到`
+    : first.from < opening.from
+      ? `${at(first)}举行${first.title}`
+      : ""
+  const end = at(opening).startsWith(lastDay) ? "" : `${lastDay}结束`
+  return [sentence(phrases([arrival, `${at(opening)}开幕`, end], "zh-CN")), span]
+}
+
 /** What the plan says for each part of a notice about a meeting, or about the event. */
 export function plannedParts(context: LetterContext, meetingId: string | null): LetterContent["planned"] {
   const { event, plan } = context
   const all = meetingsOfLetter(context, meetingId)
-  const main = all.some(isPlenary) ? all.filter(isPlenary) : all
+  const main = mainMeetings(context, meetingId)
   const at = (minutes: number): string => officialTime(fromMinutes(minutes), event.zone)
   const [first] = main
-  const lastDay = officialDate(fromMinutes(all.at(-1)?.from ?? 0), event.zone)
   const roles = Object.entries(rolesIn(context)).flatMap(([category, words]) =>
     plan.participants.some((participant) => participant.category === category) ? words : [],
   )
   return {
-    time: first ? sentence(at(first.from) + (at(first.from).startsWith(lastDay) ? "" : `开始，${lastDay}结束`)) : "",
+    time: timeSentences(context, meetingId)[0] ?? "",
     place: sentence(enumerated([...new Set(main.map((meeting) => placeOfMeeting(context, meeting)))].filter(Boolean))),
     agenda: numbered([...new Set(main.flatMap(({ agenda }) => agenda.map(({ title }) => title)))]),
     people: meetingId ? sentence(first?.scopeText ?? "") : numbered(roles),
@@ -122,7 +146,10 @@ export function staleParts(letter: LetterContent, context: LetterContext): Stale
   const { planned, meetingId, quoted, quotedRequirements } = letter
   const now = plannedParts(context, meetingId)
   const isRewritten = quoted !== undefined && Boolean(context.attendees) && quoted !== paragraphMark(context)
-  const parts = PLANNED_PARTS.filter((part) => planned[part] !== now[part] || (part === "people" && isRewritten))
+  // Marking the opening does not outdate a letter that was written without it.
+  const isTrue = (part: (typeof PLANNED_PARTS)[number]): boolean =>
+    part === "time" ? timeSentences(context, meetingId).includes(planned.time) : planned[part] === now[part]
+  const parts = PLANNED_PARTS.filter((part) => !isTrue(part) || (part === "people" && isRewritten))
   return quotedRequirements && !isSame(quotedRequirements, plannedRequirements(context))
     ? [...parts, "requirements"]
     : parts
@@ -140,7 +167,13 @@ export function refilledParts(letter: LetterContent, context: LetterContext): Pa
   const quoted = letter.quoted === undefined ? undefined : paragraphMark(context)
   const stale = staleParts(letter, context)
   return {
-    planned,
+    planned: {
+      ...letter.planned,
+      ...pick(
+        planned,
+        PLANNED_PARTS.filter((part) => stale.includes(part)),
+      ),
+    },
     quoted,
     answerBy: (stale.includes("requirements") && letter.answerBy && plannedDeadline(context)) || letter.answerBy,
     quotedRequirements: letter.quotedRequirements && lines,
@@ -156,42 +189,6 @@ export const scheduleMark = (context: LetterContext, meetingId: string | null): 
       .sort()
       .join(),
   )
-
-/** Old and new of every meeting that differs between two versions, or of one. */
-export function changesBetween(before: CalendarVersion, after: CalendarVersion, meetingId: string | null, zone: Zone) {
-  const old = new Map(
-    eventLines([before])
-      .filter(({ cancelled }) => !cancelled)
-      .map((line) => [line.meetingId, line]),
-  )
-  const time = ({ startsAt, endsAt }: EventLine): string => officialSpan(new Date(startsAt), new Date(endsAt), zone)
-  const agenda = ({ meetings }: CalendarVersion, id: string): string =>
-    enumerated(meetings.find((meeting) => meeting.id === id)?.agenda.map(({ title }) => `“${title}”`) ?? [])
-  const changed = eventLines([before, after])
-    .filter((line) => meetingId === null || line.meetingId === meetingId)
-    .flatMap((line) => {
-      const id = line.meetingId
-      const was = old.get(id)
-      if (line.cancelled) return was ? { id, text: `原定于${time(was)}召开的${was.title}不再按期举行` } : []
-      if (!was) return { id, text: `增开${line.title}，时间为${time(line)}，地点为${line.room || "待定"}` }
-      const pairs = [
-        ["名称", was.title, line.title],
-        ["时间", time(was), time(line)],
-        ["地点", was.room, line.room],
-        ["议程", agenda(before, id), agenda(after, id)],
-      ]
-      const differences = pairs.flatMap(([what, from, to]) =>
-        from === to ? [] : `${what}由${from || "待定"}改为${to || "待定"}`,
-      )
-      const requirements = line.note === was.note ? "" : clauses(typedLines(line.note), "zh-CN")
-      const all = requirements ? [...differences, `有关要求改为：${requirements}`] : differences
-      return all.length > 0 ? { id, text: `${was.title}的${phrases(all, "zh-CN")}` } : []
-    })
-  const people = [...before.meetings, ...after.meetings]
-    .filter(({ id }) => changed.some((change) => change.id === id))
-    .flatMap(({ attend, chair, speak, serve }) => [...attend, ...chair, ...speak, ...serve])
-  return { changes: numbered(changed.map(({ text }) => text)), touched: [...new Set(people)] }
-}
 
 /** Title and first paragraph; ～ is the name of the meeting. */
 const OPENINGS: Readonly<Record<LetterKind, readonly [string, string]>> = {

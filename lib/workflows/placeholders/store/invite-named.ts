@@ -9,9 +9,11 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import { loadComingStart } from "@/lib/workflows/publishing/queries/event-start"
 import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
 import { noticeWording } from "@/lib/workflows/publishing/queries/wording"
-import { datesLine, firstBody, openingOf } from "@/lib/workflows/publishing/rules/first-mail"
+import { datesLine, firstBody, firstMeetingLines, nextEntry } from "@/lib/workflows/publishing/rules/first-mail"
 import { meetingNoticeWords } from "@/lib/workflows/publishing/rules/meeting-notice"
 import type { Naming } from "./write-names"
 
@@ -29,10 +31,19 @@ export async function inviteAtGivenAddresses({ tx, event, now }: Writing, names:
   const t = wordsFor(locale, "notices")
   const sender = await noticeSenderOf(tx, event)
   const closing = await loadClosing(tx, event, locale)
+  const start = await loadComingStart({ tx, event, plan, now })
+  const schedules = itinerariesOf(plan, new Set(unreached.map(({ id }) => id)))
+  const linesOf = (id: string): string[] => {
+    const [next, first] = [now, new Date(0)].map((from) => nextEntry(schedules.get(id) ?? [], from))
+    return [
+      datesLine(event, locale, t),
+      ...(next ? firstMeetingLines(next, next !== first, event.zone, locale, t) : []),
+    ]
+  }
   const wordsOf = (id: string): Pick<MailContent, "body" | "lines" | "closing"> =>
     isSmallMeeting(event)
       ? { body: meetingNoticeWords("invited", { before: null, after: plan }, sender, noticeWording(locale), id).body }
-      : { body: firstBody(plan, openingOf(plan, now), locale, t), lines: [datesLine(event, locale, t)], closing }
+      : { body: firstBody(plan, start, locale, t), lines: linesOf(id), closing }
   const subject = t("invitation.invited", { title: event.title })
   const mails = unreached.map(({ id, name }) => ({
     kind: "unit",

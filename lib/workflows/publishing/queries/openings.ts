@@ -15,17 +15,12 @@ import type { PublishedReading } from "@/lib/session/itineraries/queries/arrange
 import { isRemoteIn, placeWords } from "@/lib/session/itineraries/rules/online"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { loadSeriesLines } from "@/lib/session/series/queries/overview"
-import { datesLine, firstBody, firstMeetingLines, nextEntry, openingOf } from "../rules/first-mail"
+import { attendedEntries } from "../rules/essentials"
+import { datesLine, firstBody, firstMeetingLines, nextEntry, startParts } from "../rules/first-mail"
 import { invitationWords, withOpening } from "../rules/invitation"
-import {
-  expectedAt,
-  findOwnCall,
-  hasSameHours,
-  meetingNoticeWords,
-  type NoticeOccasion,
-  placeFor,
-} from "../rules/meeting-notice"
+import { findOwnCall, hasSameHours, meetingNoticeWords, type NoticeOccasion, placeFor } from "../rules/meeting-notice"
 import type { Opening, Overview } from "../schema/news"
+import { loadComingStart } from "./event-start"
 import { type FirstLines, firstLinesOf } from "./first-lines"
 import { noticeSenderOf } from "./notice-sender"
 import { loadMailSchedules, type MailSchedules } from "./schedule-words"
@@ -57,10 +52,8 @@ export async function loadSessionOpenings(
   const form = hasGuestList(event) ? await loadReplyForm(reading.tx, event.id) : null
   const invitedIds = hasGuestList(event) ? await loadInvitedIds(reading.tx, ids) : null
   const lastDay = form && takesAnswers(form, event, now) ? form.lastDay : ""
-  const opening = openingOf(plan, now)
-  const atOpening = expectedAt(opening)
-  const skipsOpening = (id: string): boolean =>
-    opening !== undefined && !opening.open && opening.kind !== "REGISTRATION" && !atOpening.has(id)
+  const start = await loadComingStart(reading)
+  const startIds = new Set([...start.registrations, start.opening].map((meeting) => meeting?.id))
   const forAll = perLanguage((locale) => ({ overview: firstLines?.overviewOf(locale) }))
   const common = perLanguage((locale) => {
     const t = wordsFor(locale, "notices")
@@ -72,29 +65,32 @@ export async function loadSessionOpenings(
       }
     }
     const dates = datesLine(event, locale, t)
-    const body = firstBody(plan, opening, locale, t)
+    const body = firstBody(plan, start, locale, t)
     return {
       t,
       overview,
       dates,
       restated: withOpening(event, `${body}\n${dates}`),
       first: { title: t("published.title", { numbered: "no", number: 1 }), body },
-      untimed: firstBody(plan, undefined, locale, t),
+      startLines: startParts(plan, start, locale, t),
       forComing: { title: t("published.comingTitle"), body: t("published.coming", { event: event.title }) },
       late: { title: t("published.joinedTitle"), body: t("published.joined", { event: event.title }) },
     }
   })
   const openingFor = (id: string, isLate: boolean, locale: Locale): Opening => {
-    const { t, dates, first, late, forComing, untimed, restated, overview } = common(locale)
+    const { t, dates, first, late, forComing, startLines, restated, overview } = common(locale)
     const { request, wanted } = requestTo(id, locale) ?? {}
     const comes = replies.get(id) === "COMING"
     const { title, body: usual } = comes ? forComing : isLate ? late : first
-    const body = !comes && !isLate && skipsOpening(id) ? untimed : usual
+    const { mailsSchedule } = eventTraits(event)
+    const body = (comes || isLate) && !mailsSchedule ? [usual, ...startLines].join("\n") : usual
     const details: Opening["details"] = () => {
       const next = nextEntry(entriesOf(id), now)
-      const beginsWithOpen = opening?.open === true && (opening.startsAt ?? "") < (next?.startsAt ?? "")
+      const beginsWithOpen = attendedEntries(entriesOf(id)).some(
+        ({ open, startsAt }) => open && startsAt < (next?.startsAt ?? "") && new Date(startsAt) > now,
+      )
       const hasEarlier = next !== nextEntry(entriesOf(id), new Date(0))
-      const namesNext = next && !eventTraits(event).mailsSchedule && (isLate || next.meetingId !== opening?.id)
+      const namesNext = next && !mailsSchedule && (isLate || !startIds.has(next.meetingId))
       const essentials = [dates, ...(namesNext ? firstMeetingLines(next, hasEarlier, event.zone, locale, t) : [])]
       const waits = (waitedFor?.get(id) ?? []).map((title) =>
         wordsFor(locale, "guestList")("personLines.waiting", { title }),

@@ -1,6 +1,7 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Interval, overlaps, toMinutes, uncovered } from "@/lib/kernel/interval"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
+import { memoizeWording } from "./essentials"
 
 /** The time of one entry of a calendar file. `key` makes its UID. `sessions`: open ones, or an assigned one followed by those that it hides. */
 export type CalendarSpan = Interval & { readonly key: string; readonly sessions: readonly ItineraryEntry[] }
@@ -64,17 +65,26 @@ function openSpans(
 }
 
 /**
- * Divides somebody's sessions into calendar entries that never overlap, and returns those that are not over. `sessions` includes past
- * ones, so that an entry keeps its key while the day goes on.
+ * Divides people's sessions of one plan into calendar entries that never overlap, and returns those that are not over. The sessions
+ * include past ones, so that an entry keeps its key while the day goes on.
  */
-export function calendarSpans(
-  sessions: readonly ItineraryEntry[],
+export function spanFinder(
   dayOfSession: (session: ItineraryEntry) => string,
   now: Date,
-): CalendarSpan[] {
-  const assigned = assignedSpans(sessions.filter(({ open }) => !open))
-  const offered = sessions.filter(({ open }) => open)
-  return [...assigned, ...openSpans(offered, assigned, dayOfSession)]
-    .filter(({ to }) => to > toMinutes(now))
-    .sort(byStart)
+): (sessions: readonly ItineraryEntry[]) => CalendarSpan[] {
+  const openSpansOf = memoizeWording((sessions) =>
+    openSpans(
+      sessions.filter(({ open }) => open),
+      sessions.filter(({ open }) => !open).map(hoursOf),
+      dayOfSession,
+    ),
+  )
+  return (sessions) =>
+    [
+      ...assignedSpans(sessions.filter(({ open }) => !open)),
+      // People whose schedules differ only in their seats share these.
+      ...openSpansOf(sessions.map((session) => (session.seat ? { ...session, seat: null } : session))),
+    ]
+      .filter(({ to }) => to > toMinutes(now))
+      .sort(byStart)
 }

@@ -10,15 +10,7 @@ export const attendedEntries = (entries: readonly ItineraryEntry[]): ItineraryEn
 export const comingEntries = (entries: readonly ItineraryEntry[], now: Date): ItineraryEntry[] =>
   attendedEntries(entries)
     .filter(({ endsAt }) => Date.parse(endsAt) > now.getTime())
-    .sort((a, b) => a.startsAt.localeCompare(b.startsAt))
-
-/** An open session is not offered to somebody who is expected elsewhere for all of it. */
-export function withoutRivals(entries: readonly ItineraryEntry[]): ItineraryEntry[] {
-  const assigned = entries.filter(({ open }) => !open)
-  return entries.filter(
-    ({ open, startsAt, endsAt }) => !open || !assigned.some((own) => own.startsAt === startsAt && own.endsAt >= endsAt),
-  )
-}
+    .sort((a, b) => (a.startsAt < b.startsAt ? -1 : a.startsAt > b.startsAt ? 1 : 0))
 
 export const remarksOf = ({ dress, note }: ItineraryEntry, t: Translator<"notices">): string[] =>
   [dress && t("mail.dress", { dress }), note].filter(Boolean)

@@ -1,11 +1,12 @@
 import type { Translator } from "next-intl"
 import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
+import type { EventStart } from "@/lib/core/meetings/rules/event-start"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { withoutJoinDetails } from "@/lib/kernel/joining/details"
-import { listed, withRemark } from "@/lib/kernel/listed"
+import { clauses, listed, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { oncePer } from "@/lib/kernel/recent"
 import { dayAndTime, fullDayLabel, instantOf } from "@/lib/kernel/zoned"
@@ -19,30 +20,38 @@ import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "@/lib/sessio
 import { chooseEssentials, comingEntries, findBreakIds, memoizeWording } from "./essentials"
 import { placeFor } from "./meeting-notice"
 
-/** Where an event begins for most: the first meeting that is open to all, or more than half as large as the largest. None once that has begun. */
-export function openingOf({ meetings }: PlanSnapshot, now: Date): SnapshotMeeting | undefined {
-  const timed = meetings.filter(({ startsAt, cancelled }) => startsAt && !cancelled)
-  const largest = Math.max(...timed.map(({ attend }) => attend.length))
-  const [first] = timed
-    .filter(({ attend, open }) => largest > 0 && (open || 2 * attend.length > largest))
-    .sort((a, b) => (a.startsAt ?? "").localeCompare(b.startsAt ?? ""))
-  return first?.startsAt && new Date(first.startsAt) > now ? first : undefined
+/** `opensCongress`: the opening is called 开幕, whatever its title. */
+export type ComingStart = EventStart<SnapshotMeeting> & { readonly opensCongress: boolean }
+
+/** Names each part of an event's start with its time and place, so that it is true also for readers who come earlier or later. */
+export function startParts(
+  plan: PlanSnapshot,
+  { registrations, opening, opensCongress }: ComingStart,
+  locale: Locale,
+  t: Translator<"notices">,
+): string[] {
+  const part = (meeting: SnapshotMeeting, title: string): string =>
+    t("published.startPart", {
+      title,
+      time: dayAndTime(new Date(meeting.startsAt ?? ""), plan.event.zone, locale),
+      place: placeFor(plan, meeting, t) || t("meeting.placeOpen"),
+    })
+  return [
+    ...new Set(registrations.map((meeting) => part(meeting, meeting.title))),
+    ...(opening ? [part(opening, opensCongress ? t("published.opening") : opening.title)] : []),
+  ]
 }
 
 /** The text of the first notice, which is the same for all and can be posted alone. */
 export function firstBody(
   plan: PlanSnapshot,
-  opening: SnapshotMeeting | undefined,
+  eventStart: ComingStart,
   locale: Locale,
   t: Translator<"notices">,
 ): string {
-  const { title: event, zone } = plan.event
-  if (!opening?.startsAt) return t("published.held", { event })
-  const time = dayAndTime(new Date(opening.startsAt), zone, locale)
-  const values = { event, time, place: placeFor(plan, opening, t) || t("meeting.placeOpen") }
-  return opening.kind === "REGISTRATION"
-    ? t("published.registers", { ...values, title: opening.title })
-    : t("published.opens", values)
+  const { title: event } = plan.event
+  const start = clauses(startParts(plan, eventStart, locale, t), locale)
+  return start ? t("published.starts", { event, start }) : t("published.held", { event })
 }
 
 const isAhead = ({ cancelled, away, open, startsAt }: ItineraryEntry, now: Date): boolean =>
@@ -105,7 +114,8 @@ function scheduleLinesWriter(
         .filter(Boolean)
         .join(" · ")
     })
-  const [withVenue, withRoom] = [lineWriter(true), lineWriter(false)]
+  const withVenue = lineWriter(true)
+  const withRoom = lineWriter(false)
   return (entries) => {
     const coming = comingEntries(entries, now)
     const shown = hasLinks && coming.length > MAX_SESSIONS ? chooseEssentials(coming, MAX_SESSIONS, rankOf) : coming

@@ -2,7 +2,6 @@ import type { Translator } from "next-intl"
 import { dayLines } from "@/lib/core/branding/rules/mail-text"
 import type { MailEntry, MailRow } from "@/lib/core/branding/schema/mail"
 import { entryUid } from "@/lib/core/meetings/rules/exchange/own-feed"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { Recent } from "@/lib/kernel/recent"
@@ -10,8 +9,8 @@ import { dayOf, periodLabel } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { joinText } from "@/lib/session/itineraries/rules/online"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { type CalendarSpan, calendarSpans, hoursOf } from "./calendar-spans"
-import { attendedEntries, comingEntries, memoizeWording, remarksOf, withoutRivals } from "./essentials"
+import { type CalendarSpan, hoursOf, spanFinder } from "./calendar-spans"
+import { attendedEntries, memoizeWording, remarksOf } from "./essentials"
 
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
 type Reading = { readonly plan: PlanSnapshot; readonly now: Date }
@@ -36,7 +35,7 @@ export function calendarWriter(
   { locale, t, changes }: Wording,
 ): (participationId: string, entries: Sessions) => MailEntry[] {
   const { title, zone } = plan.event
-  const dayOfSession = dayFinder(plan)
+  const spansOf = spanFinder(dayFinder(plan), now)
   const linesOf = (sessions: Sessions): string[] => dayLines({ label: "", rows: wordRows(sessions) })
   type EntryWords = Pick<MailEntry, "title" | "place" | "text">
   const wordOpen = memoizeWording((sessions): EntryWords => {
@@ -67,7 +66,7 @@ export function calendarWriter(
     }
   }
   return (participationId, entries) =>
-    calendarSpans(attendedEntries(entries), dayOfSession, now).map((span) => ({
+    spansOf(attendedEntries(entries)).map((span) => ({
       uid: entryUid(participationId, span.key),
       start: fromMinutes(span.from).toISOString(),
       end: fromMinutes(span.to).toISOString(),
@@ -77,21 +76,11 @@ export function calendarWriter(
 
 /** Words the cancellation of each coming entry that a file made from somebody's `former` schedule had. */
 export function cancellationWriter({ plan, now }: Reading): (participationId: string, former: Sessions) => MailEntry[] {
-  const dayOfSession = dayFinder(plan)
-  return (participationId, former) => {
-    // Files up to release 0.6 had an entry for a day even if assigned sessions covered all its open ones.
-    const offered = withoutRivals(comingEntries(former, now)).filter(({ open }) => open)
-    const days = Array.from(groupedBy(offered, dayOfSession), ([key, sessions]) => ({
-      key,
-      sessions,
-      ...hoursOf(sessions[0] as ItineraryEntry),
-    }))
-    return [...calendarSpans(attendedEntries(former), dayOfSession, now), ...days].map(
-      ({ key, from, sessions: [first] }) => {
-        const start = fromMinutes(from).toISOString()
-        const title = first && !first.open ? first.title : plan.event.title
-        return { uid: entryUid(participationId, key), start, end: start, title, place: "", text: "", cancelled: true }
-      },
-    )
-  }
+  const spansOf = spanFinder(dayFinder(plan), now)
+  return (participationId, former) =>
+    spansOf(attendedEntries(former)).map(({ key, from, sessions: [first] }) => {
+      const start = fromMinutes(from).toISOString()
+      const title = first && !first.open ? first.title : plan.event.title
+      return { uid: entryUid(participationId, key), start, end: start, title, place: "", text: "", cancelled: true }
+    })
 }

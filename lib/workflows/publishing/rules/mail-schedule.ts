@@ -15,7 +15,7 @@ import { publicEntries } from "@/lib/session/itineraries/rules/itineraries"
 import { findMainVenue } from "@/lib/session/itineraries/rules/main-venue"
 import { joinLines, joinText, markRoomOnly } from "@/lib/session/itineraries/rules/online"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { chooseEssentials, comingEntries, findBreakIds, memoizeWording, remarksOf, withoutRivals } from "./essentials"
+import { chooseEssentials, comingEntries, findBreakIds, memoizeWording, remarksOf } from "./essentials"
 import { calendarWriter } from "./mail-calendar"
 
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
@@ -34,6 +34,14 @@ type Start = { readonly label: string; readonly time: string }
 const rowsOf = (entries: readonly ItineraryEntry[]): ItineraryEntry[][] => [
   ...groupedBy(entries, ({ open, startsAt, meetingId }) => (open ? startsAt : meetingId)).values(),
 ]
+
+/** An open session is not offered to somebody who is expected elsewhere for all of it. */
+function withoutRivals(entries: readonly ItineraryEntry[]): ItineraryEntry[] {
+  const assigned = entries.filter(({ open }) => !open)
+  return entries.filter(
+    ({ open, startsAt, endsAt }) => !open || !assigned.some((own) => own.startsAt === startsAt && own.endsAt >= endsAt),
+  )
+}
 
 type RowParts = {
   readonly startOf: (entry: ItineraryEntry) => Start

@@ -16,11 +16,12 @@ import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import type { Change } from "@/lib/session/itineraries/schema"
+import { loadComingStart } from "../queries/event-start"
 import { loadNews } from "../queries/news"
 import { noticeSenderOf } from "../queries/notice-sender"
 import { noticeWording } from "../queries/wording"
 import type { VersionStep } from "../rules/addressees"
-import { firstBody, openingOf } from "../rules/first-mail"
+import { firstBody } from "../rules/first-mail"
 import { withOpening } from "../rules/invitation"
 import { meetingNoticeWords, NOTICE_OCCASIONS, occasionsOf } from "../rules/meeting-notice"
 import { heardOfLines, messageOf } from "../rules/news"
@@ -66,10 +67,11 @@ type RecordedNotice = Pick<NoticeDraft, "words" | "wantsAnswer" | "urgent"> & { 
 async function noticesOf({ tx, event, now }: Writing, publishing: Publishing): Promise<RecordedNotice[]> {
   const { number, addressees, urgent, before, after } = publishing
   if (!isSmallMeeting(event)) {
+    const start = await loadComingStart({ tx, event, plan: after, now })
     const words: NoticeDraft["words"] = (locale) => ({
       ...publishedWords(number, assemblyOf(event), wordsFor(locale, "notices")),
       ...(number === 1 && {
-        body: withOpening(event, firstBody(after, openingOf(after, now), locale, wordsFor(locale, "notices"))),
+        body: withOpening(event, firstBody(after, start, locale, wordsFor(locale, "notices"))),
       }),
     })
     return [{ ids: [...addressees.keys()], words, wantsAnswer: true, urgent }]

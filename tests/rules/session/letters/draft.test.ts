@@ -44,3 +44,19 @@ test.each([
   const people = ["云溪茶业有限公司总经理", "县财政局"].map((unit) => ({ category: "DEPUTY", unit, post: "" }))
   expect(attendeeLines(people, bodyInTitle(title))).toEqual([expected])
 })
+
+test("marking the opening outdates no letter, and moving it does", () => {
+  const clean = cleanEvent()
+  const withOpening = (later: number) => {
+    const meetings = clean.plan.meetings.map((meeting) =>
+      meeting.id === "p1" ? { ...meeting, opensEvent: true, from: meeting.from + later } : meeting,
+    )
+    return { ...clean, plan: { ...clean.plan, meetings } }
+  }
+  const [unmarked, marked] = [clean, withOpening(0)].map((plan) =>
+    letterContent.parse(draftedLetter("meeting", null, plan)),
+  )
+  expect(marked.time).toMatch(/9:00举行第一次全体会议，.*10:30开幕，.*结束。$/)
+  expect(staleParts(unmarked, withOpening(0))).toEqual([])
+  expect(staleParts(marked, withOpening(10))).toEqual(["time"])
+})

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { fromMinutes, overlaps } from "@/lib/kernel/interval"
-import { calendarSpans, hoursOf } from "@/lib/workflows/publishing/rules/calendar-spans"
+import { hoursOf, spanFinder } from "@/lib/workflows/publishing/rules/calendar-spans"
 
 const at = (hours: number): Date => new Date(Date.UTC(2027, 0, 14, 0, hours * 60))
 const session = (meetingId: string, from: number, to: number, open = false) => ({
@@ -12,7 +12,10 @@ const session = (meetingId: string, from: number, to: number, open = false) => (
 const dayOf = ({ startsAt }): string => startsAt.slice(8, 10)
 const clock = (minutes: number): string => fromMinutes(minutes).toISOString().slice(11, 16)
 const spansOf = (sessions, now = at(0)): string[] =>
-  calendarSpans(sessions, dayOf, now).map(
+  spanFinder(
+    dayOf,
+    now,
+  )(sessions).map(
     (span) => `${span.key} ${clock(span.from)}–${clock(span.to)} ${span.sessions.map(({ meetingId }) => meetingId)}`,
   )
 
@@ -43,7 +46,7 @@ test("in any programme, entries have distinct keys, never overlap, and cover eve
       const from = draw(96) / 2
       return session(`s${index}`, from, from + (1 + draw(16)) / 2, draw(3) > 0)
     })
-    const spans = calendarSpans(sessions, dayOf, at(0))
+    const spans = spanFinder(dayOf, at(0))(sessions)
     expect(new Set(spans.map(({ key }) => key)).size).toBe(spans.length)
     expect(spans.filter((span) => spans.some((other) => other !== span && overlaps(span, other)))).toEqual([])
     const assigned = spans.filter((span) => !span.sessions[0].open)

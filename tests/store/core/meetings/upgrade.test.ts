@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { proposeFreeSeating } from "@/lib/core/meetings/rules/propose"
+import { proposeFreeSeating, proposeOpensEvent } from "@/lib/core/meetings/rules/propose"
 import { db } from "@/lib/platform/db"
 import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { conference } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { asOwner, freshDatabase } from "@/tests/support/database"
+import { runMigrationPart } from "@/tests/support/releases/migration-part"
 
 freshDatabase({ forEachTest: true })
 
@@ -97,4 +98,46 @@ test("an event file without the field gets free seating as the database does, an
   expect(seating()).toEqual({ Lunch: false, Keynote: false })
   for (const row of file.tables.Meeting) delete row.freeSeating
   expect(seating()).toEqual({ Lunch: true, Keynote: false })
+})
+
+test("the upgrade and an older event file mark the opening as a new session gets it, and leave nothing to publish", async () => {
+  const forum = await conference()
+  const { actor, eventId } = forum
+  const openings = [
+    "Opening plenary",
+    "Welcome and opening remarks",
+    "Opening: soil",
+    "开幕式暨颁奖",
+    "大会（开幕）",
+    "第一次全体会议",
+  ]
+  const others = [
+    "Opening hours",
+    "Opening up data",
+    "Reopening",
+    "开幕式彩排",
+    "开幕式（彩排）",
+    "开幕前会见",
+    "第十一次全体会议",
+  ]
+  const sessions = [...openings, ...others].map((title) => ({ title, kind: "PLENARY" }))
+  sessions.push({ title: "Opening", kind: "REGISTRATION" }, { title: "代表团第一次全体会议", kind: "DELEGATION" })
+  accepted(await forum.addPeople("Name\nAnn Lee"))
+  await forum.addProgramme()
+  await db().meeting.createMany({ data: sessions.map((session) => ({ ...session, eventId })) })
+  const marked = (rows) => rows.flatMap(({ title, opensEvent }) => (opensEvent ? title : [])).sort()
+  await runMigrationPart("0151_event_opening", "-- The opening")
+  expect(marked(await db().meeting.findMany())).toEqual(openings.toSorted())
+  expect(sessions.filter(proposeOpensEvent).map(({ title }) => title)).toEqual(openings)
+
+  const { bytes } = await exportEvent(actor, eventId, { personalData: true, packed: false }, startsAt)
+  const file = JSON.parse(Buffer.from(bytes).toString())
+  for (const row of file.tables.Meeting) delete row.opensEvent
+  expect(marked(accepted(parseEventFile(JSON.stringify(file))).tables.Meeting)).toEqual(openings.toSorted())
+
+  await db().meeting.deleteMany({ where: { startsAt: null } })
+  await db().meeting.updateMany({ where: { title: "Keynote" }, data: { title: "Opening keynote" } })
+  await forum.publish()
+  await runMigrationPart("0151_event_opening", "-- The opening")
+  expect([marked(await db().meeting.findMany()), await forum.unpublished()]).toEqual([["Opening keynote"], []])
 })

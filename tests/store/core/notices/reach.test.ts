@@ -177,7 +177,7 @@ it("leave for the days of all meetings is an answer, and leave for fewer is none
 it("the first mail says when and where, a reminder says what was shown, and a letter's mail carries its PDF", async () => {
   const first = (await mails()).find(({ text }) => text.startsWith("李龚"))
   expect(first?.text).toMatch(
-    /第二次会议定于1月13日 周三 08:30在.*大礼堂召开，.*\s+2027年1月13日 周三 08:30 开始\n.*大礼堂，中山路1号\n/,
+    /第二次会议即将召开。开幕：1月13日 周三 08:30，.*大礼堂。.*\s+2027年1月13日 周三 08:30 开始\n.*大礼堂，中山路1号\n/,
   )
   const shown = reminderPreview("县人大二次会议", await receipts(), null, {
     t: wordsFor("zh-CN", "notices"),

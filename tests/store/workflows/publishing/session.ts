@@ -82,6 +82,7 @@ export async function smallSession(tag = ""): Promise<SmallSession> {
       eventId,
       title: "第一次全体会议",
       kind: "PLENARY",
+      opensEvent: true,
       startsAt: at("2027-01-13", "08:30"),
       endsAt: at("2027-01-13", "10:30"),
       roomId: room.id,

@@ -6,6 +6,7 @@ import type { EventFile } from "../../schema/file"
 import { withAbsentDays } from "./absent-days"
 import { withFreeSeating } from "./free-seating"
 import { withJoiningDetails } from "./joining-details"
+import { withOpeningMark } from "./opening"
 import { withoutListLabels } from "./sign-up-lists"
 import { withAnnouncementColumns } from "./task-marks"
 
@@ -20,6 +21,7 @@ const markMissingStates: Step = (file, written) => (written.MeetingState ? file 
 
 const STEPS: readonly Step[] = [
   withFreeSeating,
+  withOpeningMark,
   withJoiningDetails,
   withAnnouncementColumns,
   withAbsentDays,

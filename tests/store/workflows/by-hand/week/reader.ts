@@ -16,7 +16,7 @@ export type Statement = {
 type Token = { readonly value: string; readonly index: number; readonly isOld: boolean }
 
 export const isFirstNotice = (text: string): boolean =>
-  /会期：|会议安排已发布|会议通知：县人大二次会议|二次会议定于/.test(text)
+  /会期：|会议安排已发布|会议通知：县人大二次会议|二次会议即将召开/.test(text)
 export const isForStaff = (text: string): boolean => text.includes("请工作人员留意")
 export const isCalledBack = (text: string): boolean => text.includes("请按日程出席")
 /** Reminders, decisions on leave and the report of a reply through a link are due although no fact has changed. */
