@@ -7,10 +7,12 @@ export const attendedEntries = (entries: readonly ItineraryEntry[]): ItineraryEn
   entries.filter(({ cancelled, removed, away }) => !cancelled && !removed && !away)
 
 /** The sessions that somebody can still go to, by time. */
-export const comingEntries = (entries: readonly ItineraryEntry[], now: Date): ItineraryEntry[] =>
-  attendedEntries(entries)
-    .filter(({ endsAt }) => Date.parse(endsAt) > now.getTime())
+export function comingEntries(entries: readonly ItineraryEntry[], now: Date): ItineraryEntry[] {
+  const present = now.toISOString()
+  return attendedEntries(entries)
+    .filter(({ endsAt }) => endsAt > present)
     .sort((a, b) => (a.startsAt < b.startsAt ? -1 : a.startsAt > b.startsAt ? 1 : 0))
+}
 
 export const remarksOf = ({ dress, note }: ItineraryEntry, t: Translator<"notices">): string[] =>
   [dress && t("mail.dress", { dress }), note].filter(Boolean)
@@ -49,8 +51,15 @@ export function memoizeWording<Words>(
   word: (sessions: readonly ItineraryEntry[]) => Words,
 ): (sessions: readonly ItineraryEntry[]) => Words {
   const known = new Recent<Words>(2000)
+  // Numbers keep the key of a long list short.
+  const numbers = new Map<string, number>()
+  const numberOf = (session: ItineraryEntry): number => {
+    const key = wordingKey(session)
+    if (!numbers.has(key)) numbers.set(key, numbers.size)
+    return numbers.get(key) as number
+  }
   return (sessions) => {
-    const key = sessions.map(wordingKey).join()
+    const key = sessions.map(numberOf).join()
     return known.get(key) ?? known.set(key, word(sessions))
   }
 }

@@ -28,7 +28,7 @@ const LONGEST_NOTE = 300
 export type ScheduleWords = Pick<MailWords, "title" | "subtitle" | "summary" | "days" | "more" | "calendar">
 export type ScheduleWriter = (participationId: string, entries: readonly ItineraryEntry[]) => ScheduleWords
 
-type Start = { readonly label: string; readonly time: string }
+type Start = { readonly label: string; readonly fullDay: string; readonly time: string }
 
 /** Sessions that are open to all and begin together share a row. */
 const rowsOf = (entries: readonly ItineraryEntry[]): ItineraryEntry[][] => [
@@ -123,6 +123,7 @@ export function scheduleWriter(
     const at = new Date(startsAt)
     return starts.set(startsAt, {
       label: dayLabel(at, zone, locale),
+      fullDay: fullDayLabel(at, zone, locale),
       time: timeLabel(at, zone, locale),
     })
   }
@@ -148,10 +149,9 @@ export function scheduleWriter(
     const [first] = coming
     if (!first) return { title, subtitle, calendar: [] }
     const calendar = calendarOf(participationId, entries)
-    const from = new Date(first.startsAt)
-    const day = fullDayLabel(from, zone, locale)
+    const { fullDay: day, time } = startOf(first)
     if (coming.length === 1) {
-      const hours = spanLabel(from, new Date(first.endsAt), zone, locale)
+      const hours = spanLabel(new Date(first.startsAt), new Date(first.endsAt), zone, locale)
       const seat = first.seat && t("meeting.seat", { seat: seatWords(first.seat, changes) })
       const { description } = plan.meetings.find(({ id }) => id === first.meetingId) ?? {}
       const name = first.title !== title && plan.meetings.length > 1 && first.title
@@ -186,7 +186,7 @@ export function scheduleWriter(
       subtitle,
       calendar,
       days,
-      summary: [t("mail.from", { day, time: startOf(first).time }), whereFirst(coming)].filter(Boolean),
+      summary: [t("mail.from", { day, time }), whereFirst(coming)].filter(Boolean),
       more: [...elsewhere, ...(count > 0 ? [t("published.moreSessions", { count })] : [])].join("\n") || undefined,
     }
   })
