@@ -92,7 +92,7 @@ test("whoever has missed the first notice gets it with today's facts, and no cha
   const own = await textTo("王伟")
   expect(own.match(/座位/g)).toHaveLength(1)
   for (const text of [own, (await groupTextOf(await waiting())).text]) {
-    expect(text).toMatch(/定于1月13日[^\n]*9:30在/)
+    expect(text).toMatch(/开幕：1月13日\s周三\s09:30，/)
     expect(text).not.toMatch(/推迟|改为|8:30/)
   }
 })
