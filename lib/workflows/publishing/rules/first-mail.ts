@@ -1,12 +1,14 @@
 import type { Translator } from "next-intl"
 import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
+import type { EventStart } from "@/lib/core/meetings/rules/event-start"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { withoutJoinDetails } from "@/lib/kernel/joining/details"
-import { listed, withRemark } from "@/lib/kernel/listed"
+import { clauses, listed, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { oncePer } from "@/lib/kernel/recent"
 import { dayAndTime, fullDayLabel, instantOf } from "@/lib/kernel/zoned"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { seatWords, speechWords } from "@/lib/session/itineraries/rules/change-words"
@@ -15,33 +17,41 @@ import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { joinText, markRoomOnly } from "@/lib/session/itineraries/rules/online"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
-import { chooseEssentials, comingEntries } from "./essentials"
+import { chooseEssentials, comingEntries, findBreakIds, memoizeWording } from "./essentials"
 import { placeFor } from "./meeting-notice"
 
-/** Where an event begins for most: the first meeting that is open to all, or more than half as large as the largest. None once that has begun. */
-export function openingOf({ meetings }: PlanSnapshot, now: Date): SnapshotMeeting | undefined {
-  const timed = meetings.filter(({ startsAt, cancelled }) => startsAt && !cancelled)
-  const largest = Math.max(...timed.map(({ attend }) => attend.length))
-  const [first] = timed
-    .filter(({ attend, open }) => largest > 0 && (open || 2 * attend.length > largest))
-    .sort((a, b) => (a.startsAt ?? "").localeCompare(b.startsAt ?? ""))
-  return first?.startsAt && new Date(first.startsAt) > now ? first : undefined
+/** `opensCongress`: the opening is called 开幕, whatever its title. */
+export type ComingStart = EventStart<SnapshotMeeting> & { readonly opensCongress: boolean }
+
+/** Names each part of an event's start with its time and place, so that it is true also for readers who come earlier or later. */
+export function startParts(
+  plan: PlanSnapshot,
+  { registrations, opening, opensCongress }: ComingStart,
+  locale: Locale,
+  t: Translator<"notices">,
+): string[] {
+  const part = (meeting: SnapshotMeeting, title: string): string =>
+    t("published.startPart", {
+      title,
+      time: dayAndTime(new Date(meeting.startsAt ?? ""), plan.event.zone, locale),
+      place: placeFor(plan, meeting, t) || t("meeting.placeOpen"),
+    })
+  return [
+    ...new Set(registrations.map((meeting) => part(meeting, meeting.title))),
+    ...(opening ? [part(opening, opensCongress ? t("published.opening") : opening.title)] : []),
+  ]
 }
 
 /** The text of the first notice, which is the same for all and can be posted alone. */
 export function firstBody(
   plan: PlanSnapshot,
-  opening: SnapshotMeeting | undefined,
+  eventStart: ComingStart,
   locale: Locale,
   t: Translator<"notices">,
 ): string {
-  const { title: event, zone } = plan.event
-  if (!opening?.startsAt) return t("published.held", { event })
-  const time = dayAndTime(new Date(opening.startsAt), zone, locale)
-  const values = { event, time, place: placeFor(plan, opening, t) || t("meeting.placeOpen") }
-  return opening.kind === "REGISTRATION"
-    ? t("published.registers", { ...values, title: opening.title })
-    : t("published.opens", values)
+  const { title: event } = plan.event
+  const start = clauses(startParts(plan, eventStart, locale, t), locale)
+  return start ? t("published.starts", { event, start }) : t("published.held", { event })
 }
 
 const isAhead = ({ cancelled, away, open, startsAt }: ItineraryEntry, now: Date): boolean =>
@@ -82,40 +92,47 @@ type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; rea
 
 const MAX_SESSIONS = 12
 
-/** A person's coming sessions and their addresses. If there are too many, assigned sessions take priority over open ones, and those over breaks. */
-function scheduleLines(
-  entries: readonly ItineraryEntry[],
+/** Words people's coming sessions and their addresses. If there are too many, assigned sessions take priority over open ones, and those over breaks. */
+function scheduleLinesWriter(
   plan: PlanSnapshot,
   now: Date,
   { locale, t, changes }: Wording,
   hasLinks: boolean,
-): string[] {
-  const { zone } = plan.event
-  const coming = comingEntries(entries, now)
-  const rankOf = ({ meetingId, open }: ItineraryEntry): number =>
-    plan.meetings.find(({ id }) => id === meetingId)?.kind === "BREAK" ? 2 : open ? 1 : 0
-  const shown = hasLinks && coming.length > MAX_SESSIONS ? chooseEssentials(coming, MAX_SESSIONS, rankOf) : coming
-  const namesVenues = new Set(shown.map(({ venue }) => venue).filter(Boolean)).size > 1
-  const sessions = shown.map(({ startsAt, title, venue, room, seat, open, remote, ...details }) =>
-    [
-      dayAndTime(new Date(startsAt), zone, locale),
-      open ? t("published.optional", { title }) : title,
-      remote ? changes("online") : markRoomOnly(details, namesVenues ? placeOf({ venue, room }) : room, changes),
-      seat && seatWords(seat, changes),
-      joinText(details, changes),
-    ]
-      .filter(Boolean)
-      .join(" · "),
-  )
-  const addresses = new Set(
-    shown.flatMap(({ venue, room, address }) => {
-      if (address) return t("published.venueAddress", { venue, address })
-      const isOnlyRoom = shown.every((other) => other.room === room)
-      return venue && !namesVenues ? t("published.place", { place: isOnlyRoom ? placeOf({ venue, room }) : venue }) : []
-    }),
-  )
-  const count = coming.length - shown.length
-  return [...sessions, ...(count > 0 ? [t("published.moreSessions", { count })] : []), ...addresses]
+): (entries: readonly ItineraryEntry[]) => string[] {
+  const breakIds = findBreakIds(plan)
+  const rankOf = ({ meetingId, open }: ItineraryEntry): number => (breakIds.has(meetingId) ? 2 : open ? 1 : 0)
+  const lineWriter = (namesVenues: boolean): ((session: readonly ItineraryEntry[]) => string) =>
+    memoizeWording(([entry]) => {
+      const { startsAt, title, venue, room, seat, open, remote, ...details } = entry as ItineraryEntry
+      return [
+        dayAndTime(new Date(startsAt), plan.event.zone, locale),
+        open ? t("published.optional", { title }) : title,
+        remote ? changes("online") : markRoomOnly(details, namesVenues ? placeOf({ venue, room }) : room, changes),
+        seat && seatWords(seat, changes),
+        joinText(details, changes),
+      ]
+        .filter(Boolean)
+        .join(" · ")
+    })
+  const withVenue = lineWriter(true)
+  const withRoom = lineWriter(false)
+  return (entries) => {
+    const coming = comingEntries(entries, now)
+    const shown = hasLinks && coming.length > MAX_SESSIONS ? chooseEssentials(coming, MAX_SESSIONS, rankOf) : coming
+    const namesVenues = new Set(shown.map(({ venue }) => venue).filter(Boolean)).size > 1
+    const sessions = shown.map((entry) => (namesVenues ? withVenue : withRoom)([entry]))
+    const addresses = new Set(
+      shown.flatMap(({ venue, room, address }) => {
+        if (address) return t("published.venueAddress", { venue, address })
+        const isOnlyRoom = shown.every((other) => other.room === room)
+        return venue && !namesVenues
+          ? t("published.place", { place: isOnlyRoom ? placeOf({ venue, room }) : venue })
+          : []
+      }),
+    )
+    const count = coming.length - shown.length
+    return [...sessions, ...(count > 0 ? [t("published.moreSessions", { count })] : []), ...addresses]
+  }
 }
 
 /** The seats of all waiting `places` of the same unit as `id`. None for a person. */
@@ -216,7 +233,9 @@ export function ownPartLines(
 ): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording, isBrief?: boolean) => string[] {
   const rolesOf = roleLines(plan, now, assembly)
   const places = plan.people.filter(isPlaceholder)
-  return (id, entries, { locale, t, changes }, isBrief = false) => {
+  const scheduleLinesIn = oncePer((wording: Wording) => scheduleLinesWriter(plan, now, wording, hasLinks))
+  return (id, entries, wording, isBrief = false) => {
+    const { locale, t, changes } = wording
     const isUnit = places.some((place) => place.id === id)
     const wordSeat = ({ meetingId, seat }: ItineraryEntry): string => {
       const seats = isUnit ? unitSeatsAt(plan, places, id, meetingId) : seat ? [seat] : []
@@ -233,7 +252,7 @@ export function ownPartLines(
         ? withRemark(seat, title, locale)
         : t(isOnly ? "meeting.seat" : "published.seatAt", { seat, title })
     })
-    const { standsFor, roles } = rolesOf(id, { locale, t, changes })
+    const { standsFor, roles } = rolesOf(id, wording)
     const { mailsSchedule } = ASSEMBLIES[assembly]
     const listsSchedule = !isBrief && (mailsSchedule || (!hasLinks && !isOnly))
     const namesSeat = !listsSchedule || isUnit
@@ -243,7 +262,7 @@ export function ownPartLines(
     const links = listsSchedule || isBrief || isSmall ? [] : joiningLines(entries, now, changes)
     return [
       ...standsFor,
-      ...(listsSchedule ? scheduleLines(schedule, plan, now, { locale, t, changes }, hasLinks) : []),
+      ...(listsSchedule ? scheduleLinesIn(wording)(schedule) : []),
       ...(namesSeat ? seatLines : []),
       ...links,
       ...roles,

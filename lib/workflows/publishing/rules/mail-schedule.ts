@@ -1,23 +1,22 @@
 import type { Translator } from "next-intl"
 import { venueAddresses } from "@/lib/core/branding/rules/addresses"
-import { dayLines } from "@/lib/core/branding/rules/mail-text"
 import type { Branding } from "@/lib/core/branding/schema"
-import type { MailDay, MailEntry, MailRow } from "@/lib/core/branding/schema/mail"
+import type { MailDay, MailRow } from "@/lib/core/branding/schema/mail"
 import { datesText } from "@/lib/core/events/rules/days"
-import { entryUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import type { MailWords } from "@/lib/core/notices/rules/compose"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { Recent } from "@/lib/kernel/recent"
-import { dayLabel, dayOf, fullDayLabel, spanLabel, timeLabel } from "@/lib/kernel/zoned"
+import { dayLabel, fullDayLabel, spanLabel, timeLabel } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { publicEntries } from "@/lib/session/itineraries/rules/itineraries"
 import { findMainVenue } from "@/lib/session/itineraries/rules/main-venue"
 import { joinLines, joinText, markRoomOnly } from "@/lib/session/itineraries/rules/online"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { chooseEssentials, comingEntries } from "./essentials"
+import { chooseEssentials, comingEntries, findBreakIds, memoizeWording, remarksOf } from "./essentials"
+import { calendarWriter } from "./mail-calendar"
 
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
 
@@ -29,7 +28,7 @@ const LONGEST_NOTE = 300
 export type ScheduleWords = Pick<MailWords, "title" | "subtitle" | "summary" | "days" | "more" | "calendar">
 export type ScheduleWriter = (participationId: string, entries: readonly ItineraryEntry[]) => ScheduleWords
 
-type Start = { readonly day: string; readonly label: string; readonly time: string }
+type Start = { readonly label: string; readonly fullDay: string; readonly time: string }
 
 /** Sessions that are open to all and begin together share a row. */
 const rowsOf = (entries: readonly ItineraryEntry[]): ItineraryEntry[][] => [
@@ -37,14 +36,12 @@ const rowsOf = (entries: readonly ItineraryEntry[]): ItineraryEntry[][] => [
 ]
 
 /** An open session is not offered to somebody who is expected elsewhere for all of it. */
-const withoutRivals = (entries: readonly ItineraryEntry[]): ItineraryEntry[] =>
-  entries.filter(
-    ({ open, startsAt, endsAt }) =>
-      !open || !entries.some((own) => !own.open && own.startsAt === startsAt && own.endsAt >= endsAt),
+function withoutRivals(entries: readonly ItineraryEntry[]): ItineraryEntry[] {
+  const assigned = entries.filter(({ open }) => !open)
+  return entries.filter(
+    ({ open, startsAt, endsAt }) => !open || !assigned.some((own) => own.startsAt === startsAt && own.endsAt >= endsAt),
   )
-
-const remarksOf = ({ dress, note }: ItineraryEntry, t: Translator<"notices">): string[] =>
-  [dress && t("mail.dress", { dress }), note].filter(Boolean)
+}
 
 type RowParts = {
   readonly startOf: (entry: ItineraryEntry) => Start
@@ -117,7 +114,7 @@ export function scheduleWriter(
   const mainVenue = findMainVenue(plan)
   const addresses = venueAddresses(branding, mainVenue, sessions)
   const subtitle = [datesText(plan.event, locale), mainVenue].filter(Boolean).join(" · ")
-  const breakIds = new Set(plan.meetings.filter(({ kind }) => kind === "BREAK").map(({ id }) => id))
+  const breakIds = findBreakIds(plan)
   // Thousands share each session, and formatting a date is slow.
   const starts = new Recent<Start>(1000)
   const startOf = ({ startsAt }: ItineraryEntry): Start => {
@@ -125,8 +122,8 @@ export function scheduleWriter(
     if (known) return known
     const at = new Date(startsAt)
     return starts.set(startsAt, {
-      day: dayOf(at, zone),
       label: dayLabel(at, zone, locale),
+      fullDay: fullDayLabel(at, zone, locale),
       time: timeLabel(at, zone, locale),
     })
   }
@@ -144,43 +141,17 @@ export function scheduleWriter(
       !entry.remote && (entry.venue === mainVenue || !entry.room) ? entry.room : whereFirst([entry]),
       changes,
     )
-  const wordRow = rowWriter({ startOf, roomOf, hasLinks }, { locale, t, changes })
-  /** Each of the reader's own sessions is an entry. A day with open sessions gets one more, which lists them all, or they would flood the calendar. */
-  function calendarOf(participationId: string, coming: readonly ItineraryEntry[]): MailEntry[] {
-    const groups = groupedBy(coming, (entry) =>
-      entryUid(participationId, entry.open ? startOf(entry).day : entry.meetingId),
-    )
-    return Array.from(groups, ([uid, group]): MailEntry => {
-      const [session] = group as [ItineraryEntry]
-      const own = session.open ? coming.filter((entry) => startOf(entry).day === startOf(session).day) : group
-      const first = { ...(own[0] as ItineraryEntry), open: session.open }
-      const isInOneRoom = own.every(({ room }) => room === first.room)
-      const end = new Date(Math.max(...own.map(({ endsAt }) => Date.parse(endsAt)))).toISOString()
-      const seat = first.seat && t("meeting.seat", { seat: seatWords(first.seat, changes) })
-      const isWhole = first.open || plan.meetings.length === 1
-      const lines = first.open
-        ? dayLines({ label: "", rows: rowsOf(own).map(wordRow) })
-        : [isWhole ? "" : title, joinText(first, changes), first.floor, seat, ...remarksOf(first, t)]
-      const text = lines.filter(Boolean).join("\n")
-      return {
-        uid,
-        start: first.startsAt,
-        end,
-        title: isWhole ? title : first.title,
-        place: whereFirst(isInOneRoom ? own : [{ ...first, room: "" }, ...own]),
-        text,
-      }
-    })
-  }
+  const wordRow = memoizeWording(rowWriter({ startOf, roomOf, hasLinks }, { locale, t, changes }))
+  const wordRows = (own: readonly ItineraryEntry[]): MailRow[] => rowsOf(own).map(wordRow)
+  const calendarOf = calendarWriter({ plan, now }, { wordRows, whereFirst }, { locale, t, changes })
   return withLostChoices(plan, now, t, (participationId, entries) => {
     const coming = withoutRivals(comingEntries(entries, now))
     const [first] = coming
     if (!first) return { title, subtitle, calendar: [] }
-    const calendar = calendarOf(participationId, coming)
-    const from = new Date(first.startsAt)
-    const day = fullDayLabel(from, zone, locale)
+    const calendar = calendarOf(participationId, entries)
+    const { fullDay: day, time } = startOf(first)
     if (coming.length === 1) {
-      const hours = spanLabel(from, new Date(first.endsAt), zone, locale)
+      const hours = spanLabel(new Date(first.startsAt), new Date(first.endsAt), zone, locale)
       const seat = first.seat && t("meeting.seat", { seat: seatWords(first.seat, changes) })
       const { description } = plan.meetings.find(({ id }) => id === first.meetingId) ?? {}
       const name = first.title !== title && plan.meetings.length > 1 && first.title
@@ -215,7 +186,7 @@ export function scheduleWriter(
       subtitle,
       calendar,
       days,
-      summary: [t("mail.from", { day, time: startOf(first).time }), whereFirst(coming)].filter(Boolean),
+      summary: [t("mail.from", { day, time }), whereFirst(coming)].filter(Boolean),
       more: [...elsewhere, ...(count > 0 ? [t("published.moreSessions", { count })] : [])].join("\n") || undefined,
     }
   })
