@@ -12,6 +12,8 @@ export type Arrangement = {
   readonly sentence: Sentence
   /** The values of that sentence whose change alone is not worth a message. */
   readonly minorValues?: readonly string[]
+  /** The key of its message's title, if that is not `mail.title`. */
+  readonly titleKey?: string
   readonly meetingId?: string
   /** Its loss is told also to somebody who goes on leave. */
   readonly isRole?: boolean

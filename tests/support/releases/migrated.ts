@@ -68,6 +68,9 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   },
   // tests/store/veterans/veterans.test.ts checks what becomes of the tasks that had this mark.
   "0148": { "OutboxMessage.payload": MAIL_TEXT, "VeteranWish.leftOver": null },
+  "0153": {
+    "HeardFact.value": `CASE WHEN value->'minorValues' = '["arrives"]' THEN value - 'minorValues' ELSE value END`,
+  },
 }
 
 /** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/conference.test.ts checks what they become. */

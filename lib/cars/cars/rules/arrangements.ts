@@ -1,6 +1,5 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import type { Sentence } from "@/lib/kernel/sentence"
 import { daysLater, midnightOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import {
   type Arrangements,
@@ -97,9 +96,11 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
     // The place of a veteran is a whole street or district.
     const isAtDoor = request.originKind === PRIVATE_ORIGIN && isOwnDoor(request, pickUp)
     const key = resumed.includes(pickUp) ? "mail.resumedRide" : isAtDoor ? "mail.doorRide" : "mail.ride"
-    const arrival: Sentence["values"] = resumed.includes(pickUp) ? { arrives: { time: dropOff.at } } : {}
-    const sentence = { key, values: { ...way, when: { dayAndTime: pickUp.at }, vehicle, driver, ...arrival } }
-    return [[{ key: keyOf(pickUp), at: pickUp.at, until: dropOff.at, sentence }, request.riderIds]]
+    const times = { when: { dayAndTime: pickUp.at }, arrives: { time: dropOff.at } }
+    const sentence = { key, values: { ...way, ...times, vehicle, driver } }
+    // Whoever sits in the car sees when it arrives.
+    const minorValues = pickUp.at <= context.now ? ["arrives"] : []
+    return [[{ key: keyOf(pickUp), at: pickUp.at, until: dropOff.at, sentence, minorValues }, request.riderIds]]
   })
   if (!driving || broken.length > 0) return [...rides, ...broken]
   const route = wayThrough(context, trip.stops)

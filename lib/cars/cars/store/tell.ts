@@ -15,11 +15,12 @@ import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
 import { type Arrangements, beginsSoon, type Difference } from "@/lib/session/itineraries/rules/arrangements"
-import { loadPromisedTrips } from "../queries/fact-source"
+import { loadPromisedTrips } from "../queries/arrangements"
 import { endOfDayAt, tripArrangements, tripNews } from "../rules/arrangements"
 import { keyOf } from "../rules/rides"
 import { type CarRequest, LEGS } from "../schema/request"
 import type { RideKey } from "../schema/trip"
+import { takeFormerContacts } from "./driver-contacts"
 import { lockCars } from "./lock"
 
 const NOUN = "cars"
@@ -125,12 +126,16 @@ export async function withTripsTold<T extends object>(
   const outer = underWay.get(tx)
   const untold = outer ?? new Set<string>()
   const before = outer ? null : await loadPromisedTrips(tx, now)
+  const former = before && (await takeFormerContacts(tx))
   underWay.set(tx, untold)
   const done = await work(untold).finally(() => outer || underWay.delete(tx))
   if (!done.ok) return done
   const result = { toCall: [] as string[], ...done.value }
   if (!before) return accept(result)
-  const promised = tripArrangements(before.context, before.trips)
+  // This comparison also tells of the drivers whom `work` has edited.
+  await takeFormerContacts(tx)
+  const drivers = before.context.drivers.map((driver) => ({ ...driver, ...former?.get(driver.personId) }))
+  const promised = tripArrangements({ ...before.context, drivers }, before.trips)
   const keys = [...promised.values()].flat().map(({ key }) => key)
   const { context, trips } = await loadPromisedTrips(tx, now, keys)
   await followRemade(tx, promised, tripArrangements(context, trips))

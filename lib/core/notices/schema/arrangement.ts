@@ -9,6 +9,7 @@ export const storedArrangement: z.ZodType<Arrangement> = z.looseObject({
   until: z.number().optional(),
   sentence: z.object({ key: z.string(), values: z.record(z.string(), z.custom<SentenceValue>()) }),
   minorValues: z.array(z.string()).optional(),
+  titleKey: z.string().optional(),
   meetingId: z.string().optional(),
   isRole: z.boolean().optional(),
   detailOf: z.string().optional(),

@@ -5,7 +5,7 @@ import type { Tx } from "@/lib/platform/db"
 import { pastEndSql } from "../queries/past-details"
 import { type DetailsEdit, type Post, type PostHistory, withPost } from "../rules/former-posts"
 import { PERSON_FIELDS } from "../schema/fields"
-import { noteNewAddresses } from "./addresses"
+import { noteDriverContacts, noteNewAddresses } from "./addresses"
 
 const COLUMNS = Prisma.raw(columnList([...PERSON_FIELDS, "formerPosts"]))
 
@@ -32,7 +32,7 @@ export async function updatePersons(
 ): Promise<void> {
   if (changes.length === 0) return
   const now = clock.now()
-  const values = new Map<string, Partial<Post & { email: string }>>()
+  const values = new Map<string, Partial<Post & Record<"name" | "phone" | "email", string>>>()
   for (const { personId, after } of changes) values.set(personId, { ...values.get(personId), ...after })
   const ids = [...values].flatMap(([id, { unit, post }]) => (unit === undefined && post === undefined ? [] : [id]))
   const stored = ids.length > 0 ? await lockWithPast(tx, ids, eventId, now) : []
@@ -45,6 +45,7 @@ export async function updatePersons(
     Array.from(values, ([id, { email }]) => [id, email] as const),
     now,
   )
+  await noteDriverContacts(tx, values, now)
   await tx.$executeRaw`
     UPDATE "Person" person SET (${COLUMNS}) = (SELECT ${COLUMNS} FROM jsonb_populate_record(person, given.value))
     FROM jsonb_each(${JSON.stringify(Object.fromEntries(values))}::jsonb) given WHERE person.id = given.key`

@@ -4,10 +4,9 @@ import { inEventAs } from "@/lib/core/events/store/lock"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { differenceWords } from "@/lib/session/itineraries/queries/arrangements"
-import { differencesOf, handFactsOf, heardBefore } from "@/lib/session/itineraries/rules/arrangements"
+import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
+import { differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import { mayEditMaterials } from "../policy"
 import { loadUntoldNews } from "../queries/attachments"
 import type { meetingAttachmentsInput } from "../schema/attachments"
@@ -24,24 +23,13 @@ export const tellAttachments = (
     if (!meeting) return refuse({ code: "no_such_meeting" })
     const news = differencesOf(new Map(), await loadUntoldNews(tx, input))
     if (news.size === 0) return refuse({ code: "attachments_told" })
-    const say = differenceWords("materials", event.zone)
-    const { reached, mails, toCall } = await tellPeople(
-      tx,
-      event,
-      {
-        key: `materials:${newId()}`,
-        to: [...news.keys()],
-        madeBy: actor.kind === "user" ? [actor.id] : [],
-        heard: (id) => heardBefore("materials", news.get(id)),
-        words: (locale, id) => ({
-          title: wordsFor(locale, "materials")("mail.title"),
-          body: "",
-          lines: (news.get(id) ?? []).map((difference) => say(difference, locale)),
-          ...handFactsOf(news.get(id)),
-        }),
-      },
-      now,
-    )
+    const telling = {
+      ...differenceMessage("materials", event.zone, news),
+      key: `materials:${newId()}`,
+      to: [...news.keys()],
+      madeBy: actor.kind === "user" ? [actor.id] : [],
+    }
+    const { reached, mails, toCall } = await tellPeople(tx, event, telling, now)
     await tx.material.updateMany({ where: { meetingId, untold: true }, data: { untold: false } })
     const subject = { kind: "meeting", id: meetingId, title: meeting.title }
     await writeAudit(tx, actor, { eventId, action: "material.tell", subject, after: { mails } })

@@ -1,11 +1,11 @@
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
-import type { EventHead } from "@/lib/core/events/schema"
+import { type EventHead, OFFICE_ID } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
-import { type Arranged, differencesToTell } from "@/lib/session/itineraries/queries/arrangements"
+import { differencesToTell, type ReadablePart } from "@/lib/session/itineraries/queries/arrangements"
 import { asPublished } from "@/lib/session/itineraries/queries/as-held"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { byPerson } from "@/lib/session/itineraries/rules/arrangements"
@@ -17,6 +17,7 @@ import { ridesOverview } from "../rules/summary"
 import type { Shuttle } from "../schema"
 import type { Arrival } from "../schema/arrival"
 import { busesOf, type EventBuses } from "./buses"
+import { loadOfficeTrips } from "./drivers"
 import { pickUpRequests } from "./page-data"
 
 type Shared = [Arrangement, readonly string[]]
@@ -42,14 +43,16 @@ function pickUpOf({ participationId, at, station }: Arrival, request: ServedRequ
   return [{ key: "pickUp", at, until: at, sentence: { key: "mail.pickUp", values } }, [participationId]]
 }
 
-/** Each person's rides, the bus that they lead, and their pick-up. */
-export const arranged: Arranged = {
+/** Each person's rides, the bus that they lead, and their pick-up. Drivers have their trips on the office's list. */
+export const schedulePart: ReadablePart = {
   noun: "buses",
+  isInFirstNotice: true,
   followsMeetings: true,
   overview: ridesOverview,
   forGroup: ridesForGroup,
   summarize: summarizeRides,
   async read({ tx, event, plan, now, state }) {
+    if (!plan) return event.id === OFFICE_ID ? loadOfficeTrips(tx, now) : new Map()
     const own = { eventId: event.id }
     if ((await tx.bus.count({ where: own })) + (await tx.arrival.count({ where: { participation: own } })) === 0)
       return new Map()

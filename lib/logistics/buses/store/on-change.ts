@@ -66,7 +66,7 @@ const leaders = passingRoles({
 const runsTo = ({ moved }: Change, tx: Tx): Promise<number> =>
   tx.busRun.count({ where: { meetingId: { in: moved.map(({ id }) => id) } } })
 
-/** Runs are counted from their meeting, so they move with it. The ledger follows now, and publishing tells their riders. */
+/** Runs are counted from their meeting, so they move with it. The ledger follows now, and publishing tells their riders and drivers. */
 const runs: Responder = {
   title,
   page: "buses",
@@ -99,14 +99,15 @@ const runs: Responder = {
           words: say((t) => t("onChange.needless", { meeting, venue })),
         }),
       )
-    const driven = [...new Set(touched.flatMap((shuttle) => shuttle.runs.map(({ bus }) => bus.name)))]
+    const buses = touched.flatMap((shuttle) => shuttle.runs.map(({ bus }) => bus))
+    const unnamed = [...new Set(buses.filter(({ driverName }) => driverName === "").map(({ name }) => name))]
     const drivers: AnswerLine = {
       key: "drivers",
       tone: "warning",
-      words: say((t, locale) => t("onChange.callDrivers", { buses: listed(driven, locale) })),
+      words: say((t, locale) => t("onChange.callDrivers", { buses: listed(unnamed, locale) })),
     }
     return {
-      lines: [...lines, ...needless, ...(driven.length > 0 ? [drivers] : [])],
+      lines: [...lines, ...needless, ...(unnamed.length > 0 ? [drivers] : [])],
       async apply(applying) {
         const holds = await holdBuses(applying, busIds)
         return holds.ok ? accept(null) : holds

@@ -9,10 +9,11 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { withDifferencesTold } from "@/lib/session/itineraries/store/tell-differences"
 import { mayPlanLogistics } from "../policy"
-import { arranged } from "../queries/arrangements"
+import { schedulePart } from "../queries/arrangements"
 import { busesOf, type EventBuses } from "../queries/buses"
 import type { BusSeat } from "../schema"
 import { busTables } from "../tables"
+import { watchDrivers } from "./tell-drivers"
 
 /** The names of those whom no message has reached. */
 export type ToCall = { toCall: string[] }
@@ -22,15 +23,16 @@ type BusWork = Outcome<ToCall | null>
 /** The holds of vehicles and the requests for pick-ups are worked out again from these tables. */
 export const BUS_STEPS: StepRules = { area: "buses", namedBy: ["bus", "arrival"], only: Object.keys(busTables) }
 
-/** Runs `work`, and tells those whose rides or pick-ups it has changed. They do not hear of the car a second time. */
+/** Runs `work`, and tells those whose rides, trips or pick-ups it has changed. Riders do not hear of the car a second time. */
 export const withRidersTold = (writing: Writing, work: () => Promise<BusWork>): Promise<Outcome<ToCall>> =>
   withTripsTold(writing, async (untold): Promise<Outcome<ToCall>> => {
-    const done = await withDifferencesTold(writing, arranged, work)
+    const tellDrivers = await watchDrivers(writing)
+    const done = await withDifferencesTold(writing, schedulePart, work)
     if (!done.ok) return done
     const { result, ids, toCall } = done.value
     for (const { personId } of await writing.tx.participation.findMany({ where: { id: { in: ids } } }))
       untold.add(personId)
-    return accept({ toCall: [...toCall, ...(result?.toCall ?? [])] })
+    return accept({ toCall: [...toCall, ...(await tellDrivers()), ...(result?.toCall ?? [])] })
   })
 
 /** Runs `work` on the buses of an event in one transaction, as one step of its history. Refuses as `lockForDay`. */

@@ -3,7 +3,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { type Arranged, differencesToTell } from "@/lib/session/itineraries/queries/arrangements"
+import { differencesToTell, type ReadablePart } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
 import { NIGHT_ENDS } from "../rules/arrival"
@@ -48,8 +48,9 @@ function staysIn(beds: Beds, { zone }: EventHead, now: Date, changes: Proposal["
 }
 
 /** Each person's room and nights. */
-export const arranged: Arranged = {
+export const schedulePart: ReadablePart = {
   noun: "lodging",
+  isInFirstNotice: true,
   comparison: compareStays,
   overview: staysOverview,
   forGroup: staysForGroup,

@@ -9,7 +9,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { accept } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { type DifferencesTold, withDifferencesTold } from "@/lib/session/itineraries/store/tell-differences"
-import { arranged } from "../queries/arrangements"
+import { schedulePart } from "../queries/arrangements"
 import { type LodgingState, lodgingState } from "../queries/page-data"
 
 /** A transaction in which the event is locked, and the actor's right has been checked. */
@@ -44,7 +44,7 @@ export const changingStays = <T>(
     if (!locked.ok) return locked
     await keepStep(tx, actor, LODGING_STEPS, eventId)
     const open = await openLodging({ tx, actor, event: locked.value.event, now })
-    return withDifferencesTold(open, arranged, () => work(open))
+    return withDifferencesTold(open, schedulePart, () => work(open))
   })
 
 /** The same, with the result of `work` alone. */

@@ -6,7 +6,7 @@ import { accept, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { withDifferencesTold } from "@/lib/session/itineraries/store/tell-differences"
 import { mayLodge } from "../policy"
-import { arranged } from "../queries/arrangements"
+import { schedulePart } from "../queries/arrangements"
 import { GUESTS } from "../rules/import/guests"
 import { later } from "../rules/needs"
 import { shareNight } from "../rules/nights"
@@ -104,7 +104,7 @@ export const rowSteps: RowSteps = {
   async turn(turning, reverse, made, { action }) {
     const before = await openLodging(turning)
     const changes = await withPresentIds(turning.tx, made)
-    const reversed = await withDifferencesTold(turning, arranged, () =>
+    const reversed = await withDifferencesTold(turning, schedulePart, () =>
       reverse(action === GUESTS.action ? byPerson(changes, before.lodging.stays) : changes),
     )
     if (!reversed.ok) return reversed

@@ -2,7 +2,7 @@ import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import { partyKey } from "@/lib/logistics/buses/rules/propose"
-import type { Arranged } from "@/lib/session/itineraries/queries/arrangements"
+import type { ReadablePart } from "@/lib/session/itineraries/queries/arrangements"
 import { asPublished } from "@/lib/session/itineraries/queries/as-held"
 import { byPerson } from "@/lib/session/itineraries/rules/arrangements"
 import { mealsForGroup } from "../rules/news"
@@ -43,13 +43,14 @@ function servingsAt(
 }
 
 /** The meals of each person who still has a meeting to go to, at the time of the wave of their published delegation. */
-export const arranged: Arranged = {
+export const schedulePart: ReadablePart = {
   noun: "meals",
+  isInFirstNotice: true,
   followsMeetings: true,
   overview: mealsOverview,
   forGroup: mealsForGroup,
   async read({ tx, event, plan, now, state }) {
-    if ((await tx.sitting.count({ where: { eventId: event.id } })) === 0) return new Map()
+    if (!plan || (await tx.sitting.count({ where: { eventId: event.id } })) === 0) return new Map()
     const { sittings } = await mealsOf(event, tx, await asPublished(tx, plan, state))
     const toCome = plan.meetings.filter(({ cancelled, endsAt }) => !cancelled && endsAt && new Date(endsAt) > now)
     const lastEnds = new Map<string, number>()

@@ -18,7 +18,7 @@ import { instantOf } from "@/lib/kernel/zoned"
 import { mayPlanLogistics } from "@/lib/logistics/buses/policy"
 import { isAroundEvent } from "@/lib/logistics/buses/rules/read-arrival"
 import { withDifferencesTold } from "@/lib/session/itineraries/store/tell-differences"
-import { arranged } from "../queries/arrangements"
+import { schedulePart } from "../queries/arrangements"
 import { type EventMeals, mealsOf } from "../queries/meals"
 import { mealFittings } from "../rules/days"
 import { storedWaves, wavesOf } from "../rules/waves"
@@ -50,7 +50,7 @@ export const inMeals = <T extends object | null>(
   inEventAs<WithCalls<T>>(actor, eventId, mayPlanLogistics, async (tx, event) => {
     await keepStep(tx, actor, MEAL_STEPS, eventId)
     const writing = { tx, actor, event, now }
-    const done = await withDifferencesTold(writing, arranged, async () => work(writing, await mealsOf(event, tx)))
+    const done = await withDifferencesTold(writing, schedulePart, async () => work(writing, await mealsOf(event, tx)))
     return done.ok ? accept({ ...done.value.result, toCall: done.value.toCall } as WithCalls<T>) : done
   })
 

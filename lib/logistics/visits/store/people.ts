@@ -9,6 +9,8 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { lodgeGuest } from "@/lib/logistics/lodging/store/guest"
+import { tellLeaver } from "@/lib/session/itineraries/store/tell-differences"
+import { schedulePart } from "../queries/arrangements"
 import { readPeopleAside } from "../queries/pasted-people"
 import { MOST_VISIT_PEOPLE, SIDES, type Side } from "../schema"
 import type { addPeopleInput, editGuestInput, visitPersonInput } from "../schema/inputs"
@@ -118,7 +120,7 @@ export const replaceGuest = (actor: UserActor, input: z.output<typeof editGuestI
     })
   })
 
-/** Takes somebody off the visit, with their part in the programme, their seat in a car, their marks and their bed. A guest's details are deleted. */
+/** Takes somebody off the visit, with their part in the programme, their seat in a car, their marks and their bed. A guest's details are deleted, and anybody else is told. */
 export const removeVisitPerson = (
   actor: UserActor,
   { eventId, participationId }: z.output<typeof visitPersonInput>,
@@ -133,5 +135,6 @@ export const removeVisitPerson = (
     })
     if (!refitted.ok) return refitted
     await dropMarks(open.tx, eventId, participationId)
+    await tellLeaver(open, schedulePart, person)
     return removeParticipants(open.tx, actor, { eventId, ids: [participationId] })
   })

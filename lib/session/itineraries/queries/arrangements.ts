@@ -4,43 +4,69 @@ import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { EventState, Told } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
-import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
+import { messageOfData, type Sentence, sentenceText } from "@/lib/kernel/sentence"
 import { inEveryLanguage } from "@/lib/kernel/worded"
 import type { Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { type Arrangements, type Difference, differencesOf, type HeardArrangements } from "../rules/arrangements"
+import {
+  type Arrangements,
+  type Difference,
+  differencesOf,
+  type HeardArrangements,
+  newsIn,
+} from "../rules/arrangements"
 import type { GroupNews, GroupSentences } from "../rules/group-news"
 import type { Summary } from "../rules/summary"
 import type { PlanSnapshot } from "../schema"
 
-/** An event as its people know it: by the published `plan`, whatever the draft says. */
-export type PublishedReading = {
+/** An event as its people know it: by the published `plan`, if it has one, whatever the draft says. */
+export type ScheduleReading = {
   readonly tx: Tx
   readonly event: EventHead
-  readonly plan: PlanSnapshot
+  readonly plan?: PlanSnapshot
   readonly now: Date
   /** The people and their leave, if the caller has read or supposes them. */
   readonly state?: EventState
 }
+export type PublishedReading = ScheduleReading & { readonly plan: PlanSnapshot }
 
-/** What a noun arranges for the people of an event, by participation id. Its messages have the sentences and `mail.title`. */
-export type Arranged = {
+type Source =
+  | {
+      /** What each person has now, by participation id. */
+      readonly read: (reading: ScheduleReading) => Promise<Arrangements>
+    }
+  | {
+      /** How that differs from what they heard, for a noun whose news depends on why something is gone. */
+      readonly compare: (reading: ScheduleReading, heard: HeardArrangements) => Promise<Map<string, Difference[]>>
+    }
+
+/** What a noun adds to people's schedules. Its messages have the sentences and `mail.title`. */
+export type SchedulePart = Source & {
   readonly noun: Namespace
-  readonly read: (reading: PublishedReading) => Promise<Arrangements>
+  /** The kind of its messages, if that is not the noun. */
+  readonly messageKind?: string
+  /** A first notice names it, so only the people of the published plan are told of a change. */
+  readonly isInFirstNotice?: boolean
   /** It goes by the meetings that a person attends: it moves with them, and leave ends it without saying. */
   readonly followsMeetings?: boolean
-  /** Words a change with its former value. */
-  readonly comparison?: (was: Sentence, is: Sentence) => Sentence
-  /** Gives several of one person's differences the same sentence, which is then said once. */
+  /** It goes by a person's entry on the published list, so each version compares it. */
+  readonly followsList?: boolean
+  /** Words a change with its former value, if that is worth naming. */
+  readonly comparison?: (was: Sentence, is: Sentence) => Sentence | undefined
+  /** Rewords one person's differences. A sentence that several of them get is said once. */
   readonly summarize?: (differences: Difference[], present: readonly Arrangement[]) => Difference[]
   readonly forGroup?: (news: GroupNews) => GroupSentences
   /** Its part of a first notice for several people. */
   readonly overview?: (present: Arrangements, plan: PlanSnapshot) => Summary
 }
+export type ReadablePart = Extract<SchedulePart, { readonly read: unknown }>
 
 /** Adds to each change the sentence that names its former value, if the noun has one. */
-export function withComparisons({ comparison }: Arranged, all: Map<string, Difference[]>): Map<string, Difference[]> {
+export function withComparisons(
+  { comparison }: SchedulePart,
+  all: Map<string, Difference[]>,
+): Map<string, Difference[]> {
   if (!comparison) return all
   const compared = (found: Difference): Difference =>
     found.news === "changed" && found.was
@@ -49,15 +75,9 @@ export function withComparisons({ comparison }: Arranged, all: Map<string, Diffe
   return new Map(Array.from(all, ([id, own]) => [id, own.map(compared)]))
 }
 
-/** A noun whose facts need no published plan, such as cars. Its messages have the sentences and `mail.title`. */
-export type FactSource = {
-  readonly noun: Namespace
-  /** How the present facts differ from what people heard, by participation id. */
-  readonly compare: (
-    reading: Omit<PublishedReading, "plan">,
-    heard: HeardArrangements,
-  ) => Promise<Map<string, Difference[]>>
-}
+/** The title of a message that has only these differences of a noun. */
+export const wordTitle = (noun: Namespace, differences: readonly Difference[] | undefined, locale: Locale): string =>
+  messageOfData(wordsFor(locale, noun), differences?.[0]?.titleKey ?? "mail.title", { news: newsIn(differences) })
 
 /** Words the differences of a noun. Thousands are told the same, so each sentence is worded once. */
 export function differenceWords(
@@ -97,16 +117,16 @@ export function linesOfDifferences(
 }
 
 /**
- * Who is told of a change, and what. Somebody whom the published plan does not list hears everything with their first notice.
+ * Who is told of a change, and what. Where there is a published plan, somebody whom it does not list hears everything with their first notice.
  * Callers check permissions.
  */
 export async function differencesToTell(
-  { tx, event, plan }: PublishedReading,
+  { tx, event, plan }: ScheduleReading,
   before: Arrangements,
   after: Arrangements,
 ): Promise<Map<string, Difference[]>> {
   const differences = differencesOf(before, after)
-  const ids = plan.people.map(({ id }) => id).filter((id) => differences.has(id))
+  const ids = plan?.people.map(({ id }) => id).filter((id) => differences.has(id)) ?? [...differences.keys()]
   const people = ids.length > 0 ? (await routedPeople(tx, event.id, ids)).people : []
   return new Map(people.map(({ id }) => [id, differences.get(id) ?? []]))
 }

@@ -1,9 +1,9 @@
-import type { Arranged } from "@/lib/session/itineraries/queries/arrangements"
+import type { ReadablePart } from "@/lib/session/itineraries/queries/arrangements"
 import { rotaArrangements } from "../rules/arrangements"
 import { loadShifts } from "./rota"
 
 /** An invitation names its reader's shifts, which may begin before the first session. Their changes are told by the rota alone. */
-export const shiftsInFirstNotice: Arranged = {
+export const shiftsInFirstNotice: ReadablePart = {
   noun: "shifts",
   async read({ tx, event, now }) {
     const all = rotaArrangements(await loadShifts(event.id, tx), now)

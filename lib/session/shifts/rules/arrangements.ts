@@ -1,8 +1,8 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { toMinutes } from "@/lib/kernel/interval"
 import { isSame } from "@/lib/kernel/same"
-import type { SentenceValue } from "@/lib/kernel/sentence"
-import { type Arrangements, byPerson, type Difference } from "@/lib/session/itineraries/rules/arrangements"
+import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
+import { type Arrangements, byPerson } from "@/lib/session/itineraries/rules/arrangements"
 import type { Rota } from "../schema"
 import { isLive } from "./conflicts"
 
@@ -18,18 +18,12 @@ export const rotaArrangements = ({ shifts, isSent }: Rota, now: Date): Arrangeme
       }),
   )
 
-function withFormerValues(difference: Difference): Difference {
-  const { news, was, sentence } = difference
-  if (news !== "changed" || !was) return difference
+/** The sentence that names a changed shift's former hours and place, if either has changed. */
+export function compareShifts(was: Sentence, is: Sentence): Sentence | undefined {
   const former = (name: string): SentenceValue => {
-    const value = was.sentence.values[name] ?? "none"
-    return isSame(value, sentence.values[name]) ? "none" : value
+    const value = was.values[name] ?? "none"
+    return isSame(value, is.values[name]) ? "none" : value
   }
-  const values = { ...sentence.values, formerHours: former("hours"), formerPlace: former("place") }
-  if (values.formerHours === "none" && values.formerPlace === "none") return difference
-  return { ...difference, comparison: { key: "mail.changed", values } }
+  const values = { ...is.values, formerHours: former("hours"), formerPlace: former("place") }
+  return values.formerHours === "none" && values.formerPlace === "none" ? undefined : { key: "mail.changed", values }
 }
-
-/** Adds to each changed shift the sentence that names its former hours and place. */
-export const compareShifts = (all: ReadonlyMap<string, readonly Difference[]>): Map<string, Difference[]> =>
-  new Map(Array.from(all, ([id, own]) => [id, own.map(withFormerValues)]))

@@ -10,13 +10,15 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { newId } from "@/lib/platform/new-id"
+import { withComparisons } from "@/lib/session/itineraries/queries/arrangements"
 import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Difference, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { ownPlaceIn } from "@/lib/session/tasks/queries/staff"
+import { schedulePart } from "../queries/arrangements"
 import { loadDraftMeetings, loadShifts } from "../queries/rota"
-import { compareShifts, rotaArrangements } from "../rules/arrangements"
+import { rotaArrangements } from "../rules/arrangements"
 import { followMeeting, publishedMeetings } from "../rules/follow"
 import { shiftColumns } from "../rules/stored"
 import { POST_ROLE, type Rota, type RotaShift } from "../schema"
@@ -87,7 +89,10 @@ export async function changeRota<T extends object>(
   const done = await work(before)
   if (!done.ok) return done
   const after = await alignShifts(writing)
-  const differences = compareShifts(differencesOf(rotaArrangements(before, now), rotaArrangements(after, now)))
+  const differences = withComparisons(
+    schedulePart,
+    differencesOf(rotaArrangements(before, now), rotaArrangements(after, now)),
+  )
   if (differences.size === 0) return accept({ ...done.value, toCall: [] })
   const { toCall } = await unnoted(tx, async () => {
     await askToConfirm(writing, differences)

@@ -8,7 +8,7 @@ import { hasNewDeadline } from "../rules/news"
 import { soonestFirst } from "../rules/order"
 import { mayTakeBack, worksOn } from "../rules/task"
 import type { TaskDto } from "../schema"
-import { loadTaskStates } from "./fact-source"
+import { loadTaskStates } from "./task-states"
 import { STILL_TO_DO, taskPageData, taskRecords } from "./tasks"
 
 export type SheetTask = PublishedTask & {

@@ -21,9 +21,9 @@ const DESKS: Readonly<Record<string, (actor: Actor, tx: Tx) => Promise<boolean>>
   suggestions: atDesk,
 }
 
-/** SQL condition: message `m` goes to somebody on the list of one of these events, or to a unit's person who has left it. */
+/** SQL condition: message `m` goes to somebody on the list of one of these events, or is about one of them and goes to somebody who is not: a unit's former person, a bus driver, a visit's former host. */
 export const isOfEvents = (ids: readonly string[]): Prisma.Sql =>
-  Prisma.sql`(e.id = ANY(${ids}) OR m.kind = 'unit' AND split_part(m.round, ':', 2) = ANY(${ids}))`
+  Prisma.sql`(e.id = ANY(${ids}) OR m.kind IN ('unit', 'buses', 'visit') AND split_part(m.round, ':', 2) = ANY(${ids}))`
 
 /**
  * SQL condition: the actor passes message `m` on. That is whoever sends the notices of its event `e`, or works at its desk. The

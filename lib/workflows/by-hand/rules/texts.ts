@@ -126,9 +126,16 @@ function nameAddressees({ open }: Matter, { leftFor }: SharedPart, nameOf: Namer
       line.news?.opening?.namesAddressees &&
       (line.news.opening.movesOnLeave || leftFor(line).every(({ factId }) => factId !== OPENING)),
   )
-  const names = [...new Set(addressees.filter((line) => !owesName(line)).map(nameOf))]
-  const values = { names: listed(names, officeLocale()), units: String(addressees.some(owesName)) }
-  return names.length > 0 ? t("text.addressees", values) : ""
+  // The text is a change if anybody has heard before, and is then no correction to those who are newly invited.
+  const isChange = open.some(({ news }) => news?.opening?.forGroup && !news.opening.isFirst)
+  const newcomers = addressees.filter(({ news }) => isChange && news?.opening?.isFirst)
+  const others = addressees.filter((line) => !newcomers.includes(line))
+  const namesIn = (lines: readonly HandLine[]): string => listed([...new Set(lines.map(nameOf))], officeLocale())
+  const names = namesIn(others.filter((line) => !owesName(line)))
+  return joined([
+    names && t("text.addressees", { names, units: String(others.some(owesName)) }),
+    newcomers.length > 0 ? t("text.newcomers", { names: namesIn(newcomers) }) : "",
+  ])
 }
 
 /** What a text for a group says of the places that units fill. */

@@ -2,6 +2,7 @@ import type { Reporting } from "@/lib/core/contracts/change"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { tellDriversOfRestored, watchDrivers } from "@/lib/logistics/buses/store/tell-drivers"
 import { supposePresent } from "@/lib/schedule/bookings/store/time-away"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { fillInSeats } from "@/lib/seating/store/seat-everybody"
@@ -43,7 +44,7 @@ export const lossesOf = ({ leavesEnded, awayEnded, removed, plans }: Edited): Lo
   meetings: byEvent(plans.flatMap(({ event, deleted }) => deleted.map((id) => ({ id, eventId: event.id })))),
 })
 
-type Rest = () => Promise<void>
+type Rest = () => Promise<unknown>
 
 /** Runs before the rows are written. Returns what is left to do afterwards. */
 export async function followLosses(reporting: Reporting, losses: Losses): Promise<Rest[]> {
@@ -59,7 +60,7 @@ export async function followLosses(reporting: Reporting, losses: Losses): Promis
     const writing = await writingIn(reporting, eventId)
     if (!writing) continue
     const byActor = { ...writing, actor: reporting.actor }
-    rest.push(await watchLostTasks(byActor), await findHeld(byActor, ids))
+    rest.push(await watchLostTasks(byActor), await findHeld(byActor, ids), await watchDrivers(byActor))
   }
   return rest
 }
@@ -111,6 +112,10 @@ export function consequencesOf(reporting: Reporting, edited: Edited): Rest[] {
     ...each(regrouped, peopleRegrouped),
     ...each(plans, followMeetings),
     ...each(edited.plans, (own, { event }) => followMeetingChanges({ ...own, event })),
+    ...each(
+      edited.plans.filter((plan) => plan.added.length > 0),
+      (own, plan) => tellDriversOfRestored({ ...own, event: plan.event }, plan.added),
+    ),
     ...each(edited.answered ? [edited.answered] : [], followAnswers),
     ...each(edited.returning.length > 0 ? [edited.returning] : [], tellReturned),
     ...each(edited.returning.length > 0 ? [edited.returning] : [], catchUpReturned),

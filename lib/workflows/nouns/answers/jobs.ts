@@ -1,3 +1,4 @@
+import { jobs as cars } from "@/lib/cars/cars/store/jobs"
 import { jobs as audit } from "@/lib/core/audit/store/jobs"
 import type { ByNoun, Job } from "@/lib/core/contracts/noun"
 import { jobs as notices } from "@/lib/core/notices/store/jobs"
@@ -35,6 +36,7 @@ export const JOBS: ByNoun<readonly Job[]> = {
   invitations: invitations.map((job) => ({ ...job, run: (now) => editPlanAs(THE_PROGRAM, () => job.run(now), now) })),
   units,
   duty,
+  cars,
   veterans,
   materials,
   buses,

@@ -20,6 +20,7 @@ import { toldByLateChanges, withTold } from "./late-told"
 import { loadMissedOnLeave, loadReturnLines } from "./missed-on-leave"
 import { loadPartyReplyChanges, loadPartySeatChanges, loadToldThroughParty } from "./party-lines"
 import { loadSinceRegistration } from "./registrants"
+import { loadListLines } from "./schedule-parts"
 
 type Reading = Omit<Writing, "actor">
 
@@ -63,6 +64,7 @@ export async function remarksOf(
     ...remarks,
     ...(await loadReturnLines(reading, before, after, remarks)),
     ...(await movedWithMeetings(reading, before, after)),
+    ...(await loadListLines(reading, before, after)),
     ...(await loadPartyReplyChanges(reading, before, after)),
     ...(await loadPartySeatChanges(reading, before, after)),
   ]

@@ -1,9 +1,7 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import { areasOff } from "@/lib/core/office/queries/areas"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
-import { isNounOff } from "@/lib/core/office/schema/areas"
 import { canJoinOnline } from "@/lib/kernel/joining/details"
 import { clauses } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
@@ -11,27 +9,27 @@ import { markInName } from "@/lib/kernel/secret-marks"
 import type { Sentence } from "@/lib/kernel/sentence"
 import type { Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
-import { type Arranged, differenceWords, type PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
+import {
+  differenceWords,
+  type PublishedReading,
+  type ReadablePart,
+} from "@/lib/session/itineraries/queries/arrangements"
 import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { shiftsInFirstNotice } from "@/lib/session/shifts/queries/first-notice"
-import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { joiningLines, ownPartLines, roleLines } from "../rules/first-mail"
 import { programmeLines } from "../rules/programme"
 import type { Overview } from "../schema/news"
 import { loadAttachmentLines } from "./attachment-lines"
 import { loadPartyLines } from "./party-lines"
+import { isReadable, loadPartsInUse } from "./schedule-parts"
 
 /** So many of a noun's arrangements are named: the meals of a day, or a pick-up with the first ride and its way back. */
 const FIRST = 3
 
-/** The nouns that arrange something, without those that are switched off. */
-export async function arrangedInUse(tx: Tx): Promise<Arranged[]> {
-  const off = await areasOff(tx)
-  return Object.entries(ARRANGEMENTS)
-    .filter(([noun]) => !isNounOff(noun, off))
-    .map(([, { arranged }]) => arranged)
-}
+/** The parts of a schedule that a first notice names, without those that are switched off. */
+export const arrangedInUse = async (tx: Tx): Promise<ReadablePart[]> =>
+  (await loadPartsInUse(tx)).filter(isReadable).filter(({ isInFirstNotice }) => isInFirstNotice)
 
 /** A text for several people lists so many meetings, and as many lines of each noun. */
 const MOST_LINES = 20
@@ -61,7 +59,7 @@ export async function firstLinesOf(
     changes: wordsFor(locale, "changes"),
   }))
   const nouns: {
-    overview: Arranged["overview"]
+    overview: ReadablePart["overview"]
     arrangements: Arrangements
     lineOf: ReturnType<typeof differenceWords>
   }[] = []

@@ -9,30 +9,31 @@ import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { oncePer } from "@/lib/kernel/recent"
-import { messageOfData, type Sentence } from "@/lib/kernel/sentence"
+import type { Sentence } from "@/lib/kernel/sentence"
 import { textIn } from "@/lib/kernel/worded"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import {
   differenceWords,
-  type FactSource,
   type PublishedReading,
+  type SchedulePart,
+  type ScheduleReading,
   withComparisons,
+  wordTitle,
 } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import {
   type Difference,
   differencesFromHeard,
   type HeardArrangement,
-  newsIn,
+  type HeardArrangements,
 } from "@/lib/session/itineraries/rules/arrangements"
-import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
 import type { VersionStep } from "../rules/addressees"
 import { occasionForLeave } from "../rules/leave"
 import { standingRemarks } from "../rules/news"
 import { meetingKeyOf, type PlanBeliefs } from "../rules/plan-facts"
 import type { News, NewsLine, NewsWords, Opening } from "../schema/news"
-import { arrangedInUse } from "./first-lines"
 import { loadPlanNews } from "./plan-news"
+import { loadPartsInUse } from "./schedule-parts"
 import { loadStaffLines } from "./staff-news"
 
 type Reading = Omit<PublishedReading, "plan">
@@ -56,34 +57,35 @@ async function withoutImpliedLosses(
   return new Map(Array.from(all, ([id, own]) => [id, own.filter((found) => !isImplied(id, found))]))
 }
 
-/** Beds, buses and meals, which follow the published plan. */
-async function arrangedSources(reading: PublishedReading, isWithFirstNotice: boolean): Promise<FactSource[]> {
+/** How one part of these people's schedules differs from what they `heard`. */
+async function comparePart(
+  reading: ScheduleReading,
+  part: SchedulePart,
+  heard: HeardArrangements,
+  isWithFirstNotice: boolean,
+): Promise<Map<string, Difference[]>> {
+  if ("compare" in part) return part.compare(reading, heard)
+  const { plan, now } = reading
+  const present = await part.read(reading)
+  const compared = withComparisons(part, differencesFromHeard(heard, present, now))
+  const all = plan && part.followsMeetings ? await withoutImpliedLosses({ ...reading, plan }, compared) : compared
+  const sentences =
+    plan && (all.size > 1 || isWithFirstNotice)
+      ? part.forGroup?.({ plan, present, differences: all, isWithFirstNotice })
+      : undefined
+  // Somebody whose return is not yet published may skip what a group is told about their meeting.
   const excused = new Set(
-    reading.plan.meetings.flatMap(({ id, away = [] }) => away.map(({ participationId }) => `${id} ${participationId}`)),
+    plan?.meetings.flatMap(({ id, away = [] }) => away.map(({ participationId }) => `${id} ${participationId}`)),
   )
-  return (await arrangedInUse(reading.tx)).map((arranged) => ({
-    noun: arranged.noun,
-    async compare(_, heard) {
-      const present = await arranged.read(reading)
-      const compared = withComparisons(arranged, differencesFromHeard(heard, present, reading.now))
-      const all = arranged.followsMeetings ? await withoutImpliedLosses(reading, compared) : compared
-      const sentences =
-        all.size > 1 || isWithFirstNotice
-          ? arranged.forGroup?.({ plan: reading.plan, present, differences: all, isWithFirstNotice })
-          : undefined
-      return new Map(
-        Array.from(all, ([id, own]) => {
-          // Somebody whose return is not yet published may skip what a group is told about their meeting.
-          const isExcused = ({ meetingId }: Difference): boolean => excused.has(`${meetingId} ${id}`)
-          const worded = own.map((found) => ({
-            ...found,
-            forGroup: isExcused(found) ? undefined : sentences?.get(found),
-          }))
-          return [id, arranged.summarize?.(worded, present.get(id) ?? []) ?? worded]
-        }),
-      )
-    },
-  }))
+  return new Map(
+    Array.from(all, ([id, own]) => {
+      const worded = own.map((found) => ({
+        ...found,
+        forGroup: excused.has(`${found.meetingId} ${id}`) ? undefined : sentences?.get(found),
+      }))
+      return [id, part.summarize?.(worded, present.get(id) ?? []) ?? worded]
+    }),
+  )
 }
 
 const beliefAt = (values: readonly unknown[], nth: number): HeardArrangement | null =>
@@ -91,11 +93,12 @@ const beliefAt = (values: readonly unknown[], nth: number): HeardArrangement | n
 
 /** A fact is news if it differs from any value that the person may believe. */
 async function loadDifferences(
-  reading: Reading,
-  { noun, compare }: FactSource,
+  reading: ScheduleReading,
+  part: SchedulePart,
   heard: Heard,
+  isWithFirstNotice: boolean,
 ): Promise<Map<string, Difference[]>> {
-  const beliefs = beliefsAbout(noun, heard)
+  const beliefs = beliefsAbout(part.noun, heard)
   const found = new Map<string, Difference[]>()
   for (let nth = 0; ; nth += 1) {
     const asked = new Map<string, Map<string, HeardArrangement | null>>()
@@ -106,7 +109,7 @@ async function loadDifferences(
       if (open.length > 0) asked.set(id, new Map(open.map(([key, values]) => [key, beliefAt(values, nth)])))
     }
     if (asked.size === 0) return found
-    for (const [id, own] of await compare(reading, asked)) {
+    for (const [id, own] of await comparePart(reading, part, asked, isWithFirstNotice)) {
       // Somebody who may have heard either of two values is told neither as the former one.
       const certain = own.map((news) =>
         beliefs.get(id)?.get(news.key)?.length === 1 ? news : { ...news, comparison: undefined },
@@ -137,7 +140,7 @@ const forExcused = (opening: Opening): Opening => ({
 })
 
 type NounNews = {
-  noun: FactSource["noun"]
+  noun: SchedulePart["noun"]
   differences: Map<string, Difference[]>
   say: ReturnType<typeof differenceWords>
 }
@@ -177,18 +180,10 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
   const isWithFirstNotice = [...heard.values()].some((rows) =>
     rows.some(({ key, value }) => key === INVITATION && value === 0),
   )
-  const sources = [
-    ...(published ? await arrangedSources(published, isWithFirstNotice) : []),
-    ...Object.values(FACT_SOURCES).map(({ factSource }) => factSource),
-  ]
   const ofNouns: NounNews[] = []
-  for (const source of sources) {
-    const { noun } = source
-    ofNouns.push({
-      noun,
-      differences: await loadDifferences(reading, source, heard),
-      say: differenceWords(noun, event.zone),
-    })
+  for (const part of await loadPartsInUse(tx)) {
+    const differences = await loadDifferences({ ...reading, plan }, part, heard, isWithFirstNotice)
+    ofNouns.push({ noun: part.noun, differences, say: differenceWords(part.noun, event.zone) })
   }
   const absences = await loadAbsences(reading, heard)
   const titles = perLanguage((locale) => {
@@ -220,7 +215,7 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
       const ownTitle =
         staffLines.length > 0
           ? wordsFor(locale, "tasks")("staffNews.title")
-          : only && messageOfData(wordsFor(locale, only.noun), "mail.title", { news: newsIn(only.differences.get(id)) })
+          : only && wordTitle(only.noun, only.differences.get(id), locale)
       return {
         title: opening?.title ?? ownTitle ?? titles(locale)[isShared ? "programme" : roles ? "roles" : "personal"],
         opening: isExcused && opening?.isFirst ? forExcused(opening) : opening,

@@ -14,7 +14,7 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { holderIdsOf, loadShifts } from "@/lib/session/shifts/queries/rota"
 import { type FollowedMeetings, followMeeting, publishedMeetings } from "@/lib/session/shifts/rules/follow"
 import type { RotaShift } from "@/lib/session/shifts/schema"
-import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
+import { loadTaskStates } from "@/lib/session/tasks/queries/task-states"
 import type { PlanBeliefs } from "../rules/plan-facts"
 import {
   findMovedMeetings,

@@ -3,6 +3,7 @@ import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { minutesOrNull, toMinutes } from "@/lib/kernel/interval"
+import { tellDriversOfPlan } from "@/lib/logistics/buses/store/tell-drivers"
 import { askFirst } from "@/lib/platform/editing"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
@@ -78,7 +79,7 @@ export async function followAtOnce(writing: Writing, meetingId: string, were: Ho
 
 /**
  * Lets them follow the meetings to come of a version that is being published, however these were moved. A meeting that the draft has
- * elsewhere by now waits for the version that says so. `last`: the version before it.
+ * elsewhere by now waits for the version that says so. Bus drivers hear of their trips. `last`: the version before it.
  */
 export async function followVersion(writing: Writing, plan: PlanSnapshot, last?: PlanSnapshot): Promise<void> {
   const wasCancelled = new Map(last?.meetings.map(({ id, cancelled }) => [id, cancelled]))
@@ -86,6 +87,7 @@ export async function followVersion(writing: Writing, plan: PlanSnapshot, last?:
     plan.meetings.flatMap(({ id, cancelled }) =>
       cancelled === isCancelled && wasCancelled.get(id) === !cancelled ? id : [],
     )
+  await tellDriversOfPlan(writing, plan, last)
   await giveHeldBack(writing, turnedTo(false))
   if (!(await isServed(writing))) return
   const read = await readPlan(writing.event, writing.tx)

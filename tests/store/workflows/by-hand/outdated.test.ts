@@ -33,7 +33,7 @@ async function toSay(actor, now, participationId, kind) {
     .filter(Boolean)
 }
 
-test("a host who was never told of a visit hears only of its present day, and then only that it is off", async () => {
+test("a host who was never told of a visit hears only of its present day, and nothing once it is off", async () => {
   const now = new Date("2027-03-02T10:00+08:00")
   const admin = await makeUser("管理员", "ADMINISTRATOR")
   const fields = {
@@ -68,10 +68,10 @@ test("a host who was never told of a visit hears only of its present day, and th
   const days = { startsOn: "2027-03-10", endsOn: "2027-03-10", shift: true, handlerName: "苏波" }
   const moved = updateVisitInput.parse({ ...fields, ...days, eventId, revision: (await visit()).revision })
   accepted(await updateVisit(admin, moved, later))
-  expect.soft(await toSay(admin, later, hostId, "visit")).toEqual([expect.stringMatching(/^3月10日.*座谈/)])
+  expect.soft(await toSay(admin, later, hostId, "visit")).toEqual([expect.stringMatching(/^请您参加：3月10日.*座谈/)])
   const last = new Date("2027-03-02T12:00+08:00")
   accepted(await cancelVisit(admin, { eventId, cancelled: true }, last))
-  expect(await toSay(admin, last, hostId, "visit")).toEqual(["此前通知的日程无须参加。"])
+  expect(await toSay(admin, last, hostId, "visit")).toEqual([])
 })
 
 test("a shift that is given and taken away untold is no news", async () => {

@@ -101,4 +101,5 @@ it("tells a new room as a change beside a new unit, names units that have report
   const text = await post()
   expect(text).toMatch(/东厅召开，时间不变。.*通知对象：.*县财政局（钱伟）.*接龙报送.*县教育局/s)
   expect(text).not.toContain("能否参加")
+  expect(text).toContain("新增参会：县教育局。此前未通知，请按上述时间、地点参加。")
 })

@@ -4,7 +4,7 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
-import type { FactSource } from "@/lib/session/itineraries/queries/arrangements"
+import type { SchedulePart } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { presentAnnouncement, type TaskState } from "../rules/announced"
 import { type Occasion, publishedDeadlines, publishedOccasion } from "../rules/as-published"
@@ -125,7 +125,7 @@ export async function loadTaskStatesAt(
   return new Map(Array.from(states, ([id, task]) => [id, { ...task, isIdle: moot.has(id) || deferred.has(id) }]))
 }
 
-export const factSource: FactSource = {
+export const schedulePart: SchedulePart = {
   noun: "tasks",
   async compare({ tx, event, now }, heard) {
     const ids = [...heard.values()].flatMap((values) => [...values.keys()])

@@ -2,7 +2,7 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
-import type { FactSource } from "@/lib/session/itineraries/queries/arrangements"
+import type { SchedulePart } from "@/lib/session/itineraries/queries/arrangements"
 import type { HeardArrangements } from "@/lib/session/itineraries/rules/arrangements"
 import { type TripContext, tripNewsSince } from "../rules/arrangements"
 import { wayThrough } from "../rules/onward"
@@ -39,7 +39,7 @@ export async function loadPromisedTrips(tx: Tx, now: Date, keys: readonly string
   return { trips, context: { ...(await fleetDetailsOf(tx)), ...time, requests, places, holds } }
 }
 
-export const factSource: FactSource = {
+export const schedulePart: SchedulePart = {
   noun: "cars",
   async compare({ tx, now }, heard) {
     const places = await tx.participation.findMany({
