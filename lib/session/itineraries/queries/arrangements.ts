@@ -33,8 +33,8 @@ export type PublishedReading = ScheduleReading & { readonly plan: PlanSnapshot }
 
 type Source =
   | {
-      /** What each person has now, by participation id. */
-      readonly read: (reading: ScheduleReading) => Promise<Arrangements>
+      /** What each person has now, by participation id. With `keys`, other arrangements may be left out. */
+      readonly read: (reading: ScheduleReading, keys?: ReadonlySet<string>) => Promise<Arrangements>
     }
   | {
       /** How that differs from what they heard, for a noun whose news depends on why something is gone. */

@@ -66,7 +66,7 @@ async function comparePart(
 ): Promise<Map<string, Difference[]>> {
   if ("compare" in part) return part.compare(reading, heard)
   const { plan, now } = reading
-  const present = await part.read(reading)
+  const present = await part.read(reading, new Set([...heard.values()].flatMap((own) => [...own.keys()])))
   const compared = withComparisons(part, differencesFromHeard(heard, present, now))
   const all = plan && part.followsMeetings ? await withoutImpliedLosses({ ...reading, plan }, compared) : compared
   const sentences =
