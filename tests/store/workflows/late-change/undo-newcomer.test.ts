@@ -4,6 +4,7 @@ import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { checkVersion } from "@/lib/workflows/publishing/store/check"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { switchOn } from "@/tests/store/core/channels/sending"
 import { freshDatabase } from "@/tests/support/database"
 import { reviewChange } from "@/tests/support/late-change"
 import { accepted } from "../publishing/flow"
@@ -15,6 +16,7 @@ freshDatabase()
 test("somebody whose joining is undone is told by the correction, and the user is not asked to tell them", async () => {
   const { session, asked, confirm } = await lateDesk()
   const { eventId, organiser } = session
+  await switchOn({ kind: "mail", url: "smtp://mail.invalid", sign: "office@example.org" })
   const publish = async ({ versionId }, now: Date) => {
     accepted(await checkVersion(session.checker, versionId, now))
     accepted(await publishVersion(organiser, versionId, now))
