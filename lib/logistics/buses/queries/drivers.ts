@@ -16,9 +16,12 @@ import { type Arrangements, byPerson } from "@/lib/session/itineraries/rules/arr
 import { ridesOf, shuttlesOf } from "../rules/shuttles"
 import type { Bus, BusRun } from "../schema"
 
-/** `personId` is null for a hired driver who has not been entered yet. */
+/** `personId` is null for a hired driver who has had no message yet. */
 export type BusDriver = { readonly name: string; readonly phone: string; readonly personId: string | null }
 export type DrivenBus = { readonly bus: Bus; readonly runs: readonly BusRun[]; readonly driver: BusDriver }
+
+/** Their person's id, or else what tells hired drivers apart. */
+export const driverKey = ({ personId, name, phone }: BusDriver): string => personId ?? `${name} ${phone}`
 
 const HAS_DRIVER = { driverName: { not: "" }, runs: { some: {} } }
 
@@ -55,7 +58,7 @@ export async function loadDrivenBuses(tx: Tx, eventId: string): Promise<DrivenBu
   return driven
 }
 
-/** The trips to come of these buses' drivers under the published plan, by person id. */
+/** The trips to come of these buses' drivers under the published plan, by `driverKey`. */
 export async function loadTrips(
   { tx, event, plan, now }: PublishedReading,
   driven: readonly DrivenBus[],
@@ -65,7 +68,7 @@ export async function loadTrips(
   const drafted = { meetings: await meetingPlansOf(event.id, tx), participants: [], presence: new Map() }
   const context = { ...(await asPublished(tx, plan, drafted)), rooms: plan.rooms, hotels: new Map<string, string>() }
   const buses = { buses: driven.map(({ bus }) => bus), runs: driven.flatMap(({ runs }) => runs), seats: [] }
-  const driverIds = new Map(driven.map(({ bus, driver }) => [bus.id, driver.personId]))
+  const driverIds = new Map(driven.map(({ bus, driver }) => [bus.id, driverKey(driver)]))
   return byPerson(
     ridesOf(shuttlesOf(buses, context))
       .filter(({ to }) => to > toMinutes(now))

@@ -1,35 +1,32 @@
 import type { Writing } from "@/lib/core/contracts/change"
-import { placesInOffice } from "@/lib/core/directory/store/office-list"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
-import type { Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { type Arrangements, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
+import { type Arrangements, type Difference, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { tellUnlisted } from "@/lib/session/itineraries/store/tell-differences"
 import { schedulePart } from "../queries/arrangements"
-import { type DrivenBus, loadDrivenBuses, loadTrips } from "../queries/drivers"
+import { type BusDriver, driverKey, loadDrivenBuses, loadTrips } from "../queries/drivers"
 
-/** The driven buses of an event, once every hired driver is a person on the office's list, whom a message can be for. */
-async function enterDrivers(tx: Tx, eventId: string): Promise<DrivenBus[]> {
-  const driven = await loadDrivenBuses(tx, eventId)
-  const hired = driven.map(({ driver }) => driver).filter(({ personId }) => personId === null)
-  if (hired.length === 0) return driven
-  const data = [...new Map(hired.map(({ name, phone }) => [`${name} ${phone}`, { name, phone }])).values()]
-  await unnoted(tx, async () => {
-    const persons = await tx.person.createManyAndReturn({ data, select: { id: true } })
-    await placesInOffice(
-      tx,
-      persons.map(({ id }) => id),
-    )
-  })
-  return loadDrivenBuses(tx, eventId)
+type Trips = { readonly drivers: readonly BusDriver[]; readonly byDriver: Arrangements }
+
+async function readTrips({ tx, event, now }: Writing, plan: PlanSnapshot | undefined): Promise<Trips> {
+  if (!plan) return { drivers: [], byDriver: new Map() }
+  const driven = await loadDrivenBuses(tx, event.id)
+  return { drivers: driven.map(({ driver }) => driver), byDriver: await loadTrips({ tx, event, plan, now }, driven) }
 }
 
-const readTrips = async ({ tx, event, now }: Writing, plan: PlanSnapshot | undefined): Promise<Arrangements> =>
-  plan ? loadTrips({ tx, event, plan, now }, await enterDrivers(tx, event.id)) : new Map()
-
-const tellDrivers = (writing: Writing, before: Arrangements, after: Arrangements): Promise<string[]> =>
-  tellUnlisted(writing, schedulePart, differencesOf(before, after))
+/** A hired driver becomes a person with their first message. */
+async function tellDrivers(writing: Writing, before: Trips, after: Trips): Promise<string[]> {
+  const { tx } = writing
+  const differences = differencesOf(before.byDriver, after.byDriver)
+  const drivers = new Map([...before.drivers, ...after.drivers].map((driver) => [driverKey(driver), driver]))
+  const byPerson = new Map<string, Difference[]>()
+  for (const [key, { personId, name, phone }] of drivers) {
+    const own = differences.get(key)
+    if (own) byPerson.set(personId ?? (await unnoted(tx, () => tx.person.create({ data: { name, phone } }))).id, own)
+  }
+  return tellUnlisted(writing, schedulePart, byPerson)
+}
 
 /** Call it before buses, runs or meetings are written. The result tells each driver whose trips differ, and returns those to call. */
 export async function watchDrivers(writing: Writing): Promise<() => Promise<string[]>> {
