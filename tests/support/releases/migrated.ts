@@ -70,6 +70,9 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   "0148": { "OutboxMessage.payload": MAIL_TEXT, "VeteranWish.leftOver": null },
   // tests/store/releases/schedules.test.ts compares the stored schedules with those that are computed.
   "0150": { "Itinerary.*": null },
+  "0153": {
+    "HeardFact.value": `CASE WHEN value->'minorValues' = '["arrives"]' THEN value - 'minorValues' ELSE value END`,
+  },
 }
 
 /** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/conference.test.ts checks what they become. */
