@@ -80,9 +80,12 @@ export type NoticeInput = z.output<typeof noticeInput>
 
 export const enterAnswerInput = detailedAnswerFields.extend({ recipientId: idInput })
 /** noticeId null: the published plan. */
-export const remindInput = z.object({ eventId: idInput, noticeId: idInput.nullable() })
+const ofNotice = z.object({ eventId: idInput, noticeId: idInput.nullable() })
+
+/** `exceptIds`: the participations that the sender has unticked. */
+export const remindInput = ofNotice.extend({ exceptIds: ids })
 /** answerBy null: no deadline. */
-export const replyDeadlineInput = remindInput.extend({ answerBy: z.coerce.date().nullable().default(null) })
+export const replyDeadlineInput = ofNotice.extend({ answerBy: z.coerce.date().nullable().default(null) })
 export type ReplyDeadlineInput = z.output<typeof replyDeadlineInput>
 /** One failed mail, or null for all of the event. */
 export const retryMailInput = z.object({ eventId: idInput, messageId: idInput.nullable() })

@@ -43,13 +43,15 @@ function callsDueIn(
           answersNotice(answer, notice) ||
           (notice.asksAbout !== "NOTICE" && millisecondsOf(answer.saidAt) >= millisecondsOf(notice.createdAt)),
       )
-  // A meeting that is called by unit chases only the places without a name (`loadOwingUnits`).
-  const listed = stillListed(plan.participants)
-  const placeIds = new Set(Participation.filter(({ forUnit }) => forUnit).map(({ id }) => id))
-  const isByUnit = isSmallMeeting(event) && listed.some(({ id }) => placeIds.has(id))
-  const unnamedIds = new Set(listed.filter(isPlaceholder).map(({ id }) => id))
+  // As in `loadOwing`, a unit has answered for the people whom it has named at a small meeting.
+  const placeIds = new Set(Participation.filter(({ forUnit }) => forUnit && isSmallMeeting(event)).map(({ id }) => id))
+  const unnamedIds = new Set(
+    stillListed(plan.participants)
+      .filter(isPlaceholder)
+      .map(({ id }) => id),
+  )
   const isDue = (id: string, notice: Read["Notice"][number]): boolean =>
-    (!isByUnit || notice.asksAbout === "NOTICE" || unnamedIds.has(id)) && isSilent(id, notice)
+    (!placeIds.has(id) || notice.asksAbout === "NOTICE" || unnamedIds.has(id)) && isSilent(id, notice)
   return sortedBy(Notice, ({ id }) => [id])
     .filter(
       ({ wantsAnswer, answerBy }) => wantsAnswer && answerBy && millisecondsOf(answerBy) <= (now + hours * 60) * 60_000,

@@ -6,6 +6,7 @@ import { repeat } from "@/lib/platform/repeat"
 import { asJob } from "@/lib/platform/running-job"
 import { JOBS } from "@/lib/workflows/nouns/answers/jobs"
 import { jobs as retention } from "@/lib/workflows/privacy/store/jobs"
+import { jobs as reminders } from "@/lib/workflows/reminders/store"
 
 const OPTIONAL_NOUNS = Object.values(NOUNS_OF_AREA).flat()
 
@@ -15,9 +16,10 @@ const whileOn = (noun: string, job: Job): Job =>
     ? { ...job, run: async (now) => (isNounOff(noun, await areasOff()) ? undefined : job.run(now)) }
     : job
 
-/** The repeated work of all nouns. Retention erases from all nouns, so it is not in their list. */
+/** The repeated work of all nouns. Reminders and retention serve all nouns, so they are not in their list. */
 export const allJobs = (): Job[] => [
   ...Object.entries(JOBS).flatMap(([noun, jobs]) => jobs.map((job) => whileOn(noun, job))),
+  ...reminders,
   ...retention,
 ]
 

@@ -6,9 +6,11 @@ const SENDERS: Readonly<Record<string, readonly string[]>> = {
   "lib/core/guest-list/store/form.ts": ["invite"],
   "lib/core/guest-list/store/tell.ts": ["place"],
   "lib/core/leave/store/tell-decision.ts": ["decision"],
+  "lib/core/notices/store/change-deadline.ts": ["reminder"],
   "lib/core/notices/store/create.ts": ["notice"],
   "lib/core/notices/store/remind-of-secrets.ts": ["account"],
   "lib/core/notices/store/remind.ts": ["reminder"],
+  "lib/core/notices/store/send-due.ts": [],
   "lib/core/notices/store/tell-people.ts": [],
   "lib/core/notices/store/tell-persons.ts": [],
   "lib/day/duty/store/keep.ts": ["duty"],
@@ -35,9 +37,10 @@ const SENDERS: Readonly<Record<string, readonly string[]>> = {
   "lib/session/shifts/store/remind.ts": ["shifts"],
   "lib/session/shifts/store/sign-up.ts": ["shifts"],
   "lib/session/shifts/store/write.ts": ["shifts"],
+  "lib/session/tasks/store/remind.ts": ["task"],
   "lib/session/tasks/store/tell.ts": ["task"],
   "lib/session/unit-receipts/store/agents.ts": ["unit"],
-  "lib/session/unit-receipts/store/chase.ts": ["unit", "leave"],
+  "lib/session/unit-receipts/store/chase.ts": ["reminder", "unit", "leave"],
   "lib/veterans/store/tell.ts": ["veterans"],
   "lib/workflows/account-mail/store/mail-link.ts": ["account"],
   "lib/workflows/links/store/end-all.ts": ["links"],
@@ -51,6 +54,7 @@ const SENDERS: Readonly<Record<string, readonly string[]>> = {
   "lib/workflows/publishing/store/unlisted.ts": ["change"],
   "lib/workflows/registration/store/mail.ts": ["registration"],
   "lib/workflows/registration/store/tell.ts": ["registration"],
+  "lib/workflows/reminders/store.ts": [],
 }
 
 /** The test of the channel is sent at once, and has no row. */
@@ -61,7 +65,7 @@ export const MAIL_KINDS: readonly string[] = [...new Set([...Object.values(SENDE
 /** The files on which the table above and the sources disagree. A new sender needs a row here, and a step that makes it send. */
 export function findUnlistedSenders(): string[] {
   const found = sourcesWith(
-    /\{[^}]*\b(?:tellPeople|tellPersons|enqueue|enqueueWith)\b[^}]*\} from "[^"]*\/(?:outbox|tell-people|tell-persons)"/,
+    /\{[^}]*\b(?:tellPeople|tellPersons|enqueue|enqueueWith|sendDue|DueReminder)\b[^}]*\} from "[^"]*\/(?:outbox|tell-people|tell-persons|send-due|reminders)"/,
   )
   return [
     ...found.filter((file) => !(file in SENDERS)),

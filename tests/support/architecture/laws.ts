@@ -86,7 +86,7 @@ const areas = eachImport("an area imports only the areas that it needs", (from, 
 })
 
 /** Of the nouns outside core, these may use only one another and the stream of findings. */
-const NAME_NO_NOUN = ["today", "inbox", "search", "privacy", "event-file", "jobs"]
+const NAME_NO_NOUN = ["today", "inbox", "search", "privacy", "event-file", "reminders", "jobs"]
 
 const across = eachImport("what cuts across names no noun", (from, file, _, to) => {
   const cuts = NAME_NO_NOUN.includes(from.noun) || file === "app/s/[token]/route.tsx"

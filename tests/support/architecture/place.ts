@@ -38,6 +38,7 @@ const ACROSS = [
   "today",
   "meeting-page",
   "coverage",
+  "reminders",
   "jobs",
   "api",
 ]

@@ -4,7 +4,6 @@ import type { PlanPart } from "@/lib/core/meetings/checks"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { PresenceFacts } from "@/lib/core/presence/facts"
-import { isOpen } from "@/lib/core/presence/rules/answer"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { listed } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
@@ -12,7 +11,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import type { NoticeFacts } from "../checks"
 import { maySendNotices } from "../policy"
 import { recipientNames } from "../rules/names"
-import { loadOwingUnits } from "./chased"
+import { loadOwing } from "./owing"
 import { reachedIn, receiptLines } from "./receipts"
 
 const NAMED = 3
@@ -25,8 +24,7 @@ export async function meetingLines(
   const t = wordsFor(locale, "notices.onPage")
   const invited = resolveScope(meeting.scopes, plan.participants, SEATED_ROLES)
   const sent = (await receiptLines(db(), event.id, null)).filter(({ participationId }) => invited.has(participationId))
-  const owing = await loadOwingUnits(event.id, null, sent)
-  const silent = owing ?? sent.filter(({ standing }) => isOpen(standing))
+  const silent = await loadOwing(event.id, null, sent)
   const line = { stage: "before", order: 30, area: "notice", label: t("notice"), says: ["receipts_open"] } as const
   const action = (label: string, page: string): MeetingLine["action"] =>
     maySendNotices(actor, membership) ? { label, href: `/events/${event.id}/${page}` } : null
@@ -43,12 +41,10 @@ export async function meetingLines(
     const unseen = coming.filter((id) => notices.unseen.includes(id)).length
     const receipts = action(t("receipts"), "notices")
     if (unseen > 0) return [{ ...line, text: t("unseen", { count: unseen }), state: "attention", action: receipts }]
-    return [
-      { ...line, text: owing ? t("allNamed") : t("answered", { count: sent.length }), state: "done", action: receipts },
-    ]
+    return [{ ...line, text: t("answered", { count: sent.length }), state: "done", action: receipts }]
   }
-  const text = t(owing ? "owing" : "silent", {
-    answered: sent.length - silent.length,
+  const text = t(silent.every(({ owedNames }) => owedNames > 0) ? "owing" : "silent", {
+    answered: sent.length - silent.reduce((sum, { owedNames }) => sum + (owedNames || 1), 0),
     names: listed(silent.slice(0, NAMED).map(recipientNames(sent)), locale),
     more: silent.length > NAMED ? silent.length : 0,
     unreached: silent.filter(({ reach }) => reach === "none").length,

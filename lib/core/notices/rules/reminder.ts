@@ -1,47 +1,42 @@
 import type { Translator } from "next-intl"
-import { isOpen, type Standing } from "@/lib/core/presence/rules/answer"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import { type NamedRecipient, recipientNames } from "./names"
 
-/** More names than this are read in the list of receipts. */
-const NAMED = 60
+/** Somebody who owes a reply, or a unit that owes `owedNames`. */
+export type Owing = { readonly id: string; readonly name: string; readonly owedNames: number }
+
+/** What the sender sees before a reminder leaves. `title`: of the notice, or null for the plan. The rest is "" where it is unknown. */
+export type ReminderPreview = Readonly<Record<"event" | "when" | "place" | "deadline" | "contact", string>> & {
+  readonly title: string | null
+  readonly owing: readonly Owing[]
+}
 
 /** Title and text of a reminder of a notice, or of the event's plan. It names no version, because people were sent different ones. */
-export function reminderWords(title: string, t: Translator<"notices">): { title: string; body: string } {
-  return { title: t("reminder.title", { title }), body: t("reminder.body", { title }) }
-}
-
-/** The same for a unit that owes a name. */
-export const unitReminderWords = (title: string, t: Translator<"notices">): { title: string; body: string } => ({
-  title: t("reminder.unitTitle", { title }),
-  body: t("reminder.unitBody", { title }),
+export const reminderWords = (
+  title: string,
+  isForUnit: boolean,
+  t: Translator<"notices">,
+): { title: string; body: string } => ({
+  title: t(isForUnit ? "reminder.unitTitle" : "reminder.title", { title }),
+  body: t(isForUnit ? "reminder.unitBody" : "reminder.body", { title }),
 })
 
-/** What the sender sees before a reminder leaves: how many get it, who, and its words. `forGroup` names them all. */
-export function reminderPreview(
-  event: string,
-  receipts: readonly (NamedRecipient & { readonly standing: Standing })[],
-  noticeTitle: string | null,
-  { t, locale }: { t: Translator<"notices">; locale: Locale },
-): { count: number; names: string; forGroup: string; title: string; body: string } {
-  const open = receipts.filter(({ standing }) => isOpen(standing)).map(recipientNames(receipts))
-  const names = listed(open.slice(0, NAMED), locale)
-  const more = open.length - NAMED
-  return {
-    count: open.length,
-    names: more > 0 ? t("reminder.more", { names, more }) : names,
-    forGroup: t("reminder.forGroup", { event, title: noticeTitle ?? t("reminder.plan"), names: listed(open, locale) }),
-    ...reminderWords(noticeTitle ?? event, t),
-  }
-}
-
-/** The same for the units that owe a name, each given once. */
-export function unitReminderPreview(
-  event: string,
-  units: readonly { readonly name: string }[],
-  { t, locale }: { t: Translator<"notices">; locale: Locale },
-): { count: number; names: string; title: string; body: string; isForUnits: true } {
-  const names = units.map(({ name }) => name)
-  return { count: names.length, names: listed(names, locale), isForUnits: true, ...unitReminderWords(event, t) }
+/** The reminder for a group chat, which names everybody who is `owing`. */
+export function groupReminderText(preview: ReminderPreview, t: Translator<"notices">, locale: Locale): string {
+  const { event, title, when, place, deadline, contact, owing } = preview
+  const people = owing.filter(({ owedNames }) => owedNames === 0).map(({ name }) => name)
+  const names = listed(people, locale)
+  const units = owing
+    .filter(({ owedNames }) => owedNames > 0)
+    .map(({ name, owedNames }) => t("reminder.group.unit", { unit: name, count: owedNames }))
+  if (units.length === 0) return t("reminder.forGroup", { event, title: title ?? t("reminder.plan"), names })
+  return [
+    t("reminder.group.opening", { title: event, when: when || "none", place: place || "none" }),
+    names && t("reminder.group.people", { names }),
+    t("reminder.group.units", { count: units.length, units: listed(units, locale) }),
+    t("reminder.group.request", { deadline: deadline || "none" }),
+    contact && t("reminder.group.contact", { contact }),
+  ]
+    .filter(Boolean)
+    .join("\n")
 }

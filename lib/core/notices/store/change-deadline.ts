@@ -4,12 +4,15 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { inTransaction } from "@/lib/platform/db"
-import { loadChased } from "../queries/chased"
+import { loadOwing } from "../queries/owing"
 import { receiptRows } from "../queries/receipts"
+import { copyOfKey } from "../rules/mail-key"
 import { checkReplyDeadline, type DeadlineRefusal } from "../rules/reply-deadline"
 import type { ReplyDeadlineInput } from "../schema"
 import { eventForNotices, type NoticeRefusal } from "./open"
-import { remindRows } from "./remind"
+import { loadReplyReminder } from "./remind"
+import { sendDue } from "./send-due"
+import { loadWaiting } from "./withdraw"
 
 /** Changes or removes the reply deadline of a notice, or of the published plan. Whoever has not replied is reminded of a new one. */
 export const changeReplyDeadline = (
@@ -40,9 +43,11 @@ export const changeReplyDeadline = (
       WHERE kind IN ('notice', 'reminder') AND split_part(key, ':', 2) = ANY(${notices.map(({ id }) => id)})
         AND "toldAt" IS NULL AND words->>'answerBy' IS NOT NULL`
     const rows = answerBy ? await receiptRows(tx, eventId, noticeId, false) : []
-    const open = await loadChased(eventId, noticeId, rows, tx)
-    if (open.length > 0)
-      await remindRows(tx, event, open, { occasion: `deadline-${now.getTime()}`, turn: 0, isNewDeadline: true }, now)
+    const open = await loadOwing(eventId, noticeId, rows, tx)
+    const waiting = await loadWaiting(tx, ["reminder:"], eventId, now)
+    const outdated = waiting.filter(({ key }) => notices.some(({ id }) => id === copyOfKey(key)?.noticeId))
+    const step = { occasion: `deadline-${now.getTime()}`, turn: 0, isNewDeadline: true }
+    await sendDue(tx, { outdated, toPeople: [{ ...(await loadReplyReminder(tx, event, open, step)), event }] }, now)
     await writeAudit(tx, actor, {
       eventId,
       action: "notice.update",

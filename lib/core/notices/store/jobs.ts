@@ -1,10 +1,8 @@
 import type { Job } from "@/lib/core/contracts/noun"
 import { purgeHandMessages } from "./by-hand"
 import { purgeOutbox } from "./outbox"
-import { remindOfSecrets } from "./remind-of-secrets"
 
 export const jobs: readonly Job[] = [
   { name: "outbox_purge", everySeconds: 3600, run: purgeOutbox },
   { name: "hand_message_purge", everySeconds: 3600, run: purgeHandMessages },
-  { name: "secret_expiry", everySeconds: 3600, run: remindOfSecrets },
 ]

@@ -12,15 +12,16 @@ import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { loadChased } from "../queries/chased"
 import { loadNameRequests } from "../queries/name-requests"
+import { loadOwing } from "../queries/owing"
 import { loadPublishedEvent } from "../queries/published-event"
 import type { ReceiptRow } from "../queries/receipts"
 import { receiptRows } from "../queries/receipts"
 import { reminderKey } from "../rules/mail-key"
-import { reminderWords, unitReminderWords } from "../rules/reminder"
+import { reminderWords } from "../rules/reminder"
 import type { ToldWords } from "../schema/words"
 import { eventForNotices, type NoticeRefusal } from "./open"
+import type { Telling } from "./send-due"
 import { tellPeople } from "./tell-people"
 
 /** `mails`: added to the outbox now. `already`: reminded today. `byPhone`: without an address. */
@@ -32,15 +33,13 @@ export const asksNoLonger = (
   { closedIds, isAdjourned }: Closed,
 ): boolean => (meetingId === null ? isAdjourned && asksAbout === "EVENT" : closedIds.includes(meetingId))
 
-/**
- * Sends a reminder to everybody who has not answered a notice (null: the published plan), or to the units that owe a name
- * (`loadChased`), at most once a day in the event's zone.
- */
+/** Reminds those who owe a reply to a notice (null: the published plan), but not `exceptIds`, at most once a day in the event's zone. */
 export const remindOpen = (
   actor: Actor,
   eventId: string,
   noticeId: string | null,
   now: Date,
+  exceptIds: readonly string[] = [],
 ): Promise<Outcome<Reminded, NoticeRefusal>> =>
   inTransaction(async (tx) => {
     const access = await eventForNotices(tx, actor, eventId)
@@ -56,21 +55,23 @@ export const remindOpen = (
     if (noticeId !== null && !notice) return refuse({ code: "no_such_notice" })
     if (asksNoLonger(notice ?? { meetingId: null, asksAbout: "EVENT" }, await closedOf(eventId, tx)))
       return refuse({ code: "meeting_closed", title: notice?.meeting?.title ?? event.title })
-    const open = await loadChased(eventId, noticeId, await receiptRows(tx, eventId, noticeId, false), tx)
-    const result = await remindRows(tx, event, open, { occasion: dayOf(now, event.zone), turn: 1 }, now)
+    const owing = await loadOwing(eventId, noticeId, await receiptRows(tx, eventId, noticeId, false), tx)
+    const open = owing.filter(({ participationId }) => !exceptIds.includes(participationId))
+    const telling = await loadReplyReminder(tx, event, open, { occasion: dayOf(now, event.zone), turn: 1 })
+    const { mails, reached } = await tellPeople(tx, event, telling, now)
+    const result = { mails, already: reached - mails, byPhone: open.length - reached }
     const subject = { kind: "notice", id: noticeId ?? eventId, title: notice?.title ?? event.title }
     await writeAudit(tx, actor, { eventId, action: "notice.remind", subject, after: result })
     return accept(result)
   })
 
-/** Reminds these people once for an occasion, by the channel after their first (`turn`). */
-export async function remindRows(
+/** The reminder that these people get once for an occasion, by the channel after their first (`turn`). */
+export async function loadReplyReminder(
   tx: Tx,
   event: EventHead,
   open: readonly ReceiptRow[],
   { occasion, turn, isNewDeadline }: { occasion: string; turn: number; isNewDeadline?: boolean },
-  now: Date,
-): Promise<Reminded> {
+): Promise<Telling> {
   const rows = new Map(open.map((row) => [row.participationId, row]))
   const requestTo = await loadNameRequests(tx, event.id)
   const published = await loadPublishedEvent(tx, event.id)
@@ -82,7 +83,7 @@ export async function remindRows(
     const t = wordsFor(locale, "notices")
     const { request, wanted } = requestTo(id, locale) ?? {}
     const isOfEvent = Boolean(noticeVersion) && !isSmallMeeting(event)
-    const own = request ? unitReminderWords(event.title, t) : reminderWords(isOfEvent ? event.shortTitle : title, t)
+    const own = reminderWords(request ? event.title : isOfEvent ? event.shortTitle : title, Boolean(request), t)
     return {
       ...own,
       mail: () =>
@@ -102,11 +103,5 @@ export async function remindRows(
   }
   const keyOf = (participationId: string) =>
     reminderKey({ participationId, noticeId: rows.get(participationId)?.noticeId ?? "" }, occasion)
-  const { mails, reached } = await tellPeople(
-    tx,
-    event,
-    { key: `reminder:${newId()}`, keyOf, to: [...rows.keys()], words, turn },
-    now,
-  )
-  return { mails, already: reached - mails, byPhone: open.length - reached }
+  return { key: `reminder:${newId()}`, keyOf, to: [...rows.keys()], words, turn }
 }

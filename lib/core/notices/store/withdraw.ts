@@ -8,6 +8,8 @@ import { handWords, WITHDRAWN } from "../schema/by-hand"
 /** No home says their stored words, and the list joins them when it is read, because it matters what a reader has missed. */
 const JOINED = ["notice", "reminder", "follow-up"]
 
+const IS_UNSENT = Prisma.sql`"sentAt" IS NULL AND "failedAt" IS NULL AND "lockedUntil" IS NULL`
+
 type Reader = { readonly participationId: string; readonly personId: string }
 type Row = Reader & { key: string; words: unknown; toldAt: Date | null }
 
@@ -67,8 +69,40 @@ export async function withdrawRounds(tx: Tx, keys: readonly string[]): Promise<v
 
 /** Takes the messages to these people out of the outbox, if they have not left it. `key`: the beginning of those of their rounds. */
 export async function withdrawUnsent(tx: Tx, key: string, participationIds: readonly string[]): Promise<void> {
-  const OR = participationIds.map((id) => ({ dedupeKey: { endsWith: `:${id}` } }))
-  await tx.outboxMessage.deleteMany({
-    where: { round: { startsWith: key }, OR, sentAt: null, failedAt: null, lockedUntil: null },
-  })
+  await tx.$executeRaw`
+    DELETE FROM "OutboxMessage" WHERE round ^@ ${key} AND payload->>'pageOf' = ANY(${participationIds}) AND ${IS_UNSENT}`
+}
+
+/** A reminder that has not reached its reader. `since`: when its round was written. */
+export type WaitingReminder = Reader & Readonly<Record<"key" | "round" | "eventId", string>> & { readonly since: Date }
+
+/**
+ * The messages of the rounds that begin so, oldest first, in one event or (null) in all: those in the outbox, unless they are paused, and
+ * those on the list 待通知 whose occasion is ahead.
+ */
+export const loadWaiting = async (
+  tx: Tx,
+  rounds: readonly string[],
+  eventId: string | null,
+  now: Date,
+): Promise<WaitingReminder[]> =>
+  rounds.length === 0
+    ? []
+    : tx.$queryRaw<WaitingReminder[]>`
+    WITH waiting AS (
+      SELECT "dedupeKey" AS key, round, payload->>'pageOf' AS "participationId" FROM "OutboxMessage"
+      WHERE round ^@ ANY(${rounds}) AND ${IS_UNSENT} AND NOT paused
+        AND NOT EXISTS (SELECT FROM "HandMessage" WHERE key = "dedupeKey" AND "toldAt" IS NOT NULL)
+      UNION SELECT key, round, "participationId" FROM "HandMessage" WHERE round ^@ ANY(${rounds}) AND "toldAt" IS NULL AND due > ${now}),
+    written AS (SELECT round, min("createdAt") AS at FROM "OutboxMessage" WHERE round IN (SELECT round FROM waiting) GROUP BY round)
+    SELECT waiting.*, "personId", "eventId", coalesce(written.at, ${now}) AS since
+    FROM waiting JOIN "Participation" place ON place.id = "participationId" LEFT JOIN written USING (round)
+    WHERE "eventId" = coalesce(${eventId}, "eventId") ORDER BY since`
+
+export async function withdrawWaiting(tx: Tx, messages: readonly WaitingReminder[]): Promise<void> {
+  const keys = messages.map(({ key }) => key)
+  if (keys.length === 0) return
+  await tx.$executeRaw`
+    WITH listed AS (DELETE FROM "HandMessage" WHERE key = ANY(${keys}) AND "toldAt" IS NULL)
+    DELETE FROM "OutboxMessage" WHERE "dedupeKey" = ANY(${keys}) AND ${IS_UNSENT}`
 }

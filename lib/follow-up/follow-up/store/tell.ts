@@ -2,7 +2,8 @@ import { z } from "zod"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { quietMinutesLeft } from "@/lib/core/events/rules/quiet"
 import { eventSettings, OFFICE_ID } from "@/lib/core/events/schema"
-import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { type DueMessages, sendDue } from "@/lib/core/notices/store/send-due"
+import type { WaitingReminder } from "@/lib/core/notices/store/withdraw"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -22,6 +23,7 @@ export type Notice = {
   readonly to: string
   readonly itemId?: string
   readonly isOfSuggestion?: boolean
+  readonly isReminder?: boolean
   readonly line: (words: Wording) => string
 }
 
@@ -29,9 +31,16 @@ const marks = z.record(z.string(), z.number())
 /** Characters of a reason or a result in a message. */
 const QUOTED = 200
 
-/** Puts one message for each person into the outbox, with the link to their own page. Suggestions have a message of their own. */
-export async function tellAboutItems({ tx, now, today }: Books, notices: readonly Notice[]): Promise<void> {
-  for (const [isOfSuggestion, some] of groupedBy(notices, (notice) => notice.isOfSuggestion ?? false)) {
+/** The rounds of messages that hold nothing but reminders, and can therefore be withdrawn. */
+export const REMINDER_ROUNDS: readonly string[] = ["follow-up:remind:", "suggestions:remind:"]
+
+/** One message for each person, with the link to their own page. Suggestions have a message of their own. */
+function messagesOf(today: string, notices: readonly Notice[]): DueMessages["toPersons"] {
+  const withNews = new Set(notices.filter(({ isReminder }) => !isReminder).map(({ to }) => to))
+  const nounOf = ({ isOfSuggestion, to }: Notice): string =>
+    (isOfSuggestion ? "suggestions" : "follow-up") + (withNews.has(to) ? "" : ":remind")
+  return Array.from(groupedBy(notices, nounOf), ([noun, some]) => {
+    const isOfSuggestion = some[0]?.isOfSuggestion
     const byPerson = groupedBy(some, ({ to }) => to)
     const mail = isOfSuggestion ? "ofSuggestion" : "mail"
     const words = (locale: Locale, personId: string) => {
@@ -45,9 +54,12 @@ export async function tellAboutItems({ tx, now, today }: Books, notices: readonl
       }
     }
     const topic = wordsFor(officeLocale(), "followUp")(isOfSuggestion ? "ofSuggestion.word" : "word")
-    const noun = isOfSuggestion ? "suggestions" : "follow-up"
-    await tellPersons(tx, { noun, topic, personIds: [...byPerson.keys()], words }, now)
-  }
+    return { noun, topic, personIds: [...byPerson.keys()], words }
+  })
+}
+
+export async function tellAboutItems({ tx, now, today }: Books, notices: readonly Notice[]): Promise<void> {
+  await sendDue(tx, { toPersons: messagesOf(today, notices) }, now)
 }
 
 /** A line about an item: what is new, and what its deadline is. */
@@ -109,45 +121,74 @@ export async function audiencesOf({ tx }: Books, items: readonly WholeItem[]): P
   })
 }
 
-/** Tells of the steps that nobody has heard of yet, and sends the reminders that are due. Lamps wait until the quiet hours are over. */
-export async function remindOfItems(books: Books, where: Prisma.FollowUpItemWhereInput): Promise<void> {
+/**
+ * The steps that nobody has heard of yet, and the reminders that are due. Lamps wait until the quiet hours are over. A `waiting` message
+ * with a reminder that no longer holds is outdated, and its other reminders are due again. Null if there is nothing to do.
+ */
+export async function findDueOfItems(
+  books: Books,
+  where: Prisma.FollowUpItemWhereInput,
+  waiting: readonly WaitingReminder[] = [],
+): Promise<DueMessages | null> {
   const { tx, now, today, ownDays, zone } = books
   const items = await wholeItemsWhere(tx, where)
-  if (items.length === 0) return
-  const fresh = await tx.followUpStep.updateManyAndReturn({
-    where: { announced: false, itemId: { in: items.map(({ id }) => id) } },
-    data: { announced: true },
-    select: { id: true },
-  })
-  const isFresh = new Set(fresh.map(({ id }) => id))
-  const toldOf = new Map(
-    (await tx.followUpItem.findMany({ where, select: { id: true, told: true } })).map((row) => [row.id, row.told]),
+  const unannounced = { announced: false, itemId: { in: items.map(({ id }) => id) } }
+  const fresh = new Set(
+    (await tx.followUpStep.findMany({ where: unannounced, select: { id: true } })).map(({ id }) => id),
   )
+  const rows = await tx.followUpItem.findMany({ where, select: { id: true, told: true } })
+  const marksOf = new Map(rows.map((row) => [row.id, Object.entries(marks.parse(row.told ?? {}))]))
   const audienceOf = await audiencesOf(books, items)
+  const isIn = ({ personId, since }: WaitingReminder, [mark, at]: [string, number]): boolean =>
+    at === since.getTime() && mark.endsWith(personId)
+  const marksWithout = ({ id }: WholeItem, messages: readonly WaitingReminder[]): Record<string, number> =>
+    Object.fromEntries(marksOf.get(id)?.filter((entry) => !messages.some((message) => isIn(message, entry))) ?? [])
+  const outdated = waiting.filter((message) => {
+    const holds = items.flatMap((item) => {
+      const own = marksOf.get(item.id)?.filter((entry) => isIn(message, entry)) ?? []
+      if (own.length === 0) return []
+      const due = remindersOf(item, lampOf(item, today, ownDays), audienceOf(item), marksWithout(item, [message]), now)
+      return own.map(([mark]) => due.some((reminder) => reminder.mark === mark))
+    })
+    return holds.length === 0 || holds.includes(false)
+  })
   const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
   const isQuiet = quietMinutesLeft((office?.event.settings ?? eventSettings.parse({})).limits, zone, now) > 0
   const notices: Notice[] = []
+  const changed = new Map<string, Record<string, number>>()
   for (const item of items) {
     const audience = audienceOf(item)
-    for (const step of item.steps) {
+    for (const step of item.steps.filter(({ id }) => fresh.has(id))) {
       const quoted = (step.kind === "close" ? lastReport(item.steps) : step)?.text.slice(0, QUOTED) ?? ""
       const news = (words: Wording) => [toldStep(item, step, words), quoted]
-      if (isFresh.has(step.id))
-        notices.push(...hearersOf(step, item, audience).map((to) => noticeAbout(item, to, news)))
+      notices.push(...hearersOf(step, item, audience).map((to) => noticeAbout(item, to, news)))
     }
     const lamp = isQuiet ? null : lampOf(item, today, ownDays)
-    const toldAt = marks.parse(toldOf.get(item.id) ?? {})
+    const toldAt = marksWithout(item, outdated)
     const reminders = remindersOf(item, lamp, audience, toldAt, now)
+    if (reminders.length > 0 || Object.keys(toldAt).length !== marksOf.get(item.id)?.length)
+      changed.set(item.id, toldAt)
     for (const { to, why, mark } of reminders) {
       toldAt[mark] = now.getTime()
       const news = (words: Wording) =>
         why === "lamp" && lamp
           ? [...toldLamp(item, lamp, words), item.unit]
           : [words.t("mail.helping", { unit: item.unit })]
-      notices.push(noticeAbout(item, to, news))
+      notices.push({ ...noticeAbout(item, to, news), isReminder: true })
     }
-    if (reminders.length > 0)
-      await tx.followUpItem.update({ where: { id: item.id }, data: { told: toldAt }, select: { id: true } })
   }
-  await tellAboutItems(books, notices)
+  const mark = async (): Promise<void> => {
+    await tx.followUpStep.updateMany({ where: { id: { in: [...fresh] } }, data: { announced: true } })
+    for (const [id, toldAt] of changed)
+      await tx.followUpItem.update({ where: { id }, data: { told: toldAt }, select: { id: true } })
+  }
+  return fresh.size + changed.size + outdated.length > 0
+    ? { outdated, mark, toPersons: messagesOf(today, notices) }
+    : null
+}
+
+/** Sends what is due about items that have just been written, without waiting for the job. */
+export async function remindOfItems(books: Books, where: Prisma.FollowUpItemWhereInput): Promise<void> {
+  const due = await findDueOfItems(books, where)
+  if (due) await sendDue(books.tx, due, books.now)
 }

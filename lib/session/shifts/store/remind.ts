@@ -1,21 +1,15 @@
-import type { Job } from "@/lib/core/contracts/noun"
+import type { DueReminder, EventReading, ReminderSource } from "@/lib/core/contracts/reminders"
 import { quietMinutesLeft } from "@/lib/core/events/rules/quiet"
-import type { EventHead } from "@/lib/core/events/schema"
-import { inEventAs } from "@/lib/core/events/store/lock"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { withdrawAbout, withdrawUnsent } from "@/lib/core/notices/store/withdraw"
 import type { Prisma } from "@/lib/generated/prisma/client"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
-import { accept } from "@/lib/kernel/outcome"
 import { dayOf, daysLater, midnightOf } from "@/lib/kernel/zoned"
-import { db, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { mayPlanTasks } from "@/lib/session/tasks/policy"
-import { claimDailyReminder } from "@/lib/session/tasks/store/daily-reminder"
+import { loadUnreminded, markReminded } from "@/lib/session/tasks/store/daily-reminder"
 
 const reminderKey = (eventId: string): string => `shifts:remind:${eventId}:`
 
@@ -39,16 +33,20 @@ const unconfirmed = (now: Date, until: Date): Prisma.ShiftHolderWhereInput => ({
   shift: { cancelled: false, startsAt: { gt: now, lt: until }, event: { rota: { sentAt: { not: null } } } },
 })
 
-async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
+/** Helpers are reminded once, from the day before, of shifts that they were told of on an earlier day and have not confirmed. */
+async function due({ tx, event, now }: EventReading): Promise<DueReminder[]> {
   const { id: eventId, zone, settings } = event
-  if (quietMinutesLeft(settings.limits, zone, now) > 0) return 0
+  if (quietMinutesLeft(settings.limits, zone, now) > 0) return []
   const today = midnightOf(now, zone)
   const where = { AND: [unconfirmed(now, daysLater(today, 2, zone)), { shift: { eventId }, askedAt: { lt: today } }] }
   const places = await tx.shiftHolder.findMany({ where, include: { shift: { select: { endsAt: true } } } })
   const byHolder = groupedBy(places, ({ participationId }) => participationId)
-  const to = [...(await claimDailyReminder(tx, [...byHolder.keys()], zone, now))]
-  if (to.length === 0) return 0
-  await tx.shiftHolder.updateMany({ where: { ...where, participationId: { in: to } }, data: { remindedAt: now } })
+  const to = [...(await loadUnreminded(tx, [...byHolder.keys()], zone, now))]
+  if (to.length === 0) return []
+  const mark = async (): Promise<void> => {
+    await tx.shiftHolder.updateMany({ where: { ...where, participationId: { in: to } }, data: { remindedAt: now } })
+    await markReminded(tx, to, now)
+  }
   // It names no hours, so that it cannot be out of date when it is read.
   const words = (locale: Locale, id: string): ToldWords => {
     const t = wordsFor(locale, "shifts")
@@ -57,21 +55,11 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
     const lines = [t("mail.reminder", { count: own.length })]
     return { title: t("mail.reminderTitle"), body: "", lines, about: [reminderKey(eventId)], until: [until] }
   }
-  return (await tellPeople(tx, event, { key: reminderKey(eventId) + dayOf(now, zone), to, words }, now)).mails
+  return [{ toPeople: [{ event, key: reminderKey(eventId) + dayOf(now, zone), to, words }], mark }]
 }
 
-/** Reminds helpers once, from the day before, of shifts that they were told of on an earlier day and have not confirmed. Returns the number of messages. */
-export async function remindOfShifts(now: Date): Promise<number> {
-  const holders = { some: unconfirmed(now, daysLater(now, 2, "UTC")) }
-  const where = { archivedAt: null, shifts: { some: { holders } } }
-  let mails = 0
-  for (const { id } of await db().event.findMany({ where, select: { id: true } })) {
-    const done = await inEventAs(THE_PROGRAM, id, mayPlanTasks, async (tx, event) =>
-      accept(await remindIn(tx, event, now)),
-    )
-    if (done.ok) mails += done.value
-  }
-  return mails
+export const reminders: ReminderSource = {
+  everyMinutes: 5,
+  events: (now: Date) => ({ shifts: { some: { holders: { some: unconfirmed(now, daysLater(now, 2, "UTC")) } } } }),
+  due,
 }
-
-export const jobs: readonly Job[] = [{ name: "shift_reminders", everySeconds: 300, run: remindOfShifts }]

@@ -1,26 +1,26 @@
 import { daysLater, midnightOf, type Zone } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 
-/**
- * A person gets one reminder a day, whatever the work and the event. Returns those of these participation ids that may be reminded now,
- * and counts them as reminded: call it only for people who have a reminder due, in the transaction that sends it. Safe on several servers.
- */
-export async function claimDailyReminder(
+/** A person gets one reminder a day, whatever the work and the event. Returns those of these participation ids that have had none today. */
+export async function loadUnreminded(
   tx: Tx,
   participationIds: readonly string[],
   zone: Zone,
   now: Date,
 ): Promise<Set<string>> {
   if (participationIds.length === 0) return new Set()
-  const today = midnightOf(now, zone)
   const rows = await tx.$queryRaw<{ id: string }[]>`
-    WITH claimed AS (
-      INSERT INTO "LastReminder" AS last ("personId", at)
-      SELECT DISTINCT "personId", ${now}::timestamptz FROM "Participation" WHERE id = ANY(${participationIds}) ORDER BY 1
-      ON CONFLICT ("personId") DO UPDATE SET at = excluded.at WHERE last.at < ${today}
-      RETURNING "personId")
-    SELECT id FROM "Participation" JOIN claimed USING ("personId") WHERE id = ANY(${participationIds})`
+    SELECT id FROM "Participation" LEFT JOIN "LastReminder" USING ("personId")
+    WHERE id = ANY(${participationIds}) AND coalesce(at < ${midnightOf(now, zone)}, true)`
   return new Set(rows.map(({ id }) => id))
+}
+
+export async function markReminded(tx: Tx, participationIds: readonly string[], now: Date): Promise<void> {
+  if (participationIds.length === 0) return
+  await tx.$executeRaw`
+    INSERT INTO "LastReminder" ("personId", at)
+    SELECT DISTINCT "personId", ${now}::timestamptz FROM "Participation" WHERE id = ANY(${participationIds}) ORDER BY 1
+    ON CONFLICT ("personId") DO UPDATE SET at = excluded.at`
 }
 
 /** Days for which a reminder can still be today's in some zone. A time further ahead comes from a wrong clock. */

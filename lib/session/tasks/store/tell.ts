@@ -1,6 +1,6 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { type DueMessages, sendDue } from "@/lib/core/notices/store/send-due"
 import { actorId } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
@@ -18,14 +18,9 @@ import { followFinishedWork } from "./finished-work"
 /** A task before, and as it is announced. One of the two is missing for a new or a deleted task. */
 type TaskStep = { readonly was?: TaskState; readonly is?: TaskState }
 
-/** Stores what is announced, and gives one message to each person for whom it is news. Returns the number of those in the outbox. */
-export async function announceTasks({ tx, actor, event, now }: Writing, steps: readonly TaskStep[]): Promise<number> {
-  if (steps.length === 0) return 0
-  await storeAnnouncements(
-    tx,
-    steps.flatMap(({ is }) => is ?? []),
-    now,
-  )
+/** One message to each person for whom these steps are news. Its mark stores what is announced. */
+export function taskMessages({ tx, actor, event, now }: Writing, steps: readonly TaskStep[]): DueMessages {
+  const announced = steps.flatMap(({ is }) => is ?? [])
   const news = new Map<string, Difference[]>()
   for (const { was, is } of steps)
     for (const id of new Set(
@@ -38,11 +33,16 @@ export async function announceTasks({ tx, actor, event, now }: Writing, steps: r
   const key = `task:${event.id}:${newId()}`
   const telling = {
     ...differenceMessage("tasks", event.zone, news),
+    event: { ...event, shortTitle },
     key,
     to: [...news.keys()],
     madeBy: [actorId(actor)],
   }
-  return (await tellPeople(tx, { ...event, shortTitle }, telling, now)).mails
+  return { toPeople: [telling], mark: () => storeAnnouncements(tx, announced, now) }
+}
+
+export async function announceTasks(writing: Writing, steps: readonly TaskStep[]): Promise<void> {
+  if (steps.length > 0) await sendDue(writing.tx, taskMessages(writing, steps), writing.now)
 }
 
 const NEWS = ["ownerId", "startsAt", "dueAt", "helperIds", "cardsKey"] as const

@@ -1,9 +1,8 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { maySendNotices } from "@/lib/core/notices/policy"
-import { loadOwedPlaces } from "@/lib/core/notices/queries/chased"
+import { loadOwing } from "@/lib/core/notices/queries/owing"
 import { type ReceiptRow, receiptRows } from "@/lib/core/notices/queries/receipts"
 import { importanceOf } from "@/lib/core/people/rules/heads"
-import { isOpen } from "@/lib/core/presence/rules/answer"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -19,13 +18,12 @@ const SHOWN = 30
 export const callerOf = (last: Prisma.PhoneCallModel | null | undefined, now: Date) =>
   last?.result === "calling" && now.getTime() - last.at.getTime() < CALL_MINUTES * 60_000 ? last : null
 
-const needsCall = ({ standing, reach, noticeVersion }: ReceiptRow): boolean =>
-  isOpen(standing) || ((noticeVersion ?? 0) > 1 && reach !== "seen")
+const hasMissedChange = ({ reach, noticeVersion }: ReceiptRow): boolean => (noticeVersion ?? 0) > 1 && reach !== "seen"
 
 /**
- * Whom to telephone about a notice (null: the published plan): the silent, and those who have not seen a change. By rank, then heads,
- * then deputies; whoever is to be tried later comes last. A unit stands once for all the places that it has not named, and a
- * meeting that is called by unit lists nobody else. Null unless the actor sends notices.
+ * Whom to telephone about a notice (null: the published plan): those who owe a reply, and those who have not seen a change. By rank, then heads,
+ * then deputies; whoever is to be tried later comes last. A unit stands once for all the places that it has not named.
+ * Null unless the actor sends notices.
  */
 export async function callListFor(actor: Actor, eventId: string, noticeId: string | null, now: Date) {
   const access = await eventFor(actor, eventId)
@@ -42,8 +40,13 @@ export async function callListFor(actor: Actor, eventId: string, noticeId: strin
   const calleeOf = ({ participationId }: { participationId: string }): string =>
     unitCalls.get(participationId)?.unit ?? participationId
   const callsTo = groupedBy(calls, ({ recipient }) => calleeOf(recipient))
-  const owed = await loadOwedPlaces(eventId, noticeId, receipts)
-  const due = groupedBy(owed ?? receipts.filter(needsCall), calleeOf)
+  const owed = new Map(
+    (await loadOwing(eventId, noticeId, receipts)).map((row) => [row.participationId, row.owedNames]),
+  )
+  const due = groupedBy(
+    receipts.filter((row) => owed.has(row.participationId) || hasMissedChange(row)),
+    calleeOf,
+  )
   const rows = receipts
     .filter((row) => due.get(calleeOf(row))?.[0] === row)
     .map((row) => {
@@ -51,7 +54,8 @@ export async function callListFor(actor: Actor, eventId: string, noticeId: strin
       const tries = own.filter(({ result, recipient }) => result !== "calling" && recipient.noticeId === row.noticeId)
       const nextAt = tries[0]?.nextAt
       const unitCall = unitCalls.get(row.participationId)
-      const awaited = unitCall ? { liaison: unitCall.liaison, places: due.get(unitCall.unit)?.length ?? 0 } : null
+      const places = owed.get(row.participationId) || (due.get(calleeOf(row))?.length ?? 0)
+      const awaited = unitCall ? { liaison: unitCall.liaison, places } : null
       return {
         ...row,
         phone: unitCall?.phone ?? row.phone,

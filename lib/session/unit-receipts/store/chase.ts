@@ -1,195 +1,133 @@
-import type { z } from "zod"
-import { recordLook, writeAudit } from "@/lib/core/audit/store"
-import { closedOf } from "@/lib/core/events/queries/closed"
+import type { DueReminder, EventReading, ReminderSource } from "@/lib/core/contracts/reminders"
+import { closedOf, isCalledOff } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
-import { inEventAs } from "@/lib/core/events/store/lock"
 import { awaitingHeads } from "@/lib/core/leave/queries/marks"
-import { maySendNotices } from "@/lib/core/notices/policy"
-import { loadOwingUnits } from "@/lib/core/notices/queries/chased"
+import { loadOwing } from "@/lib/core/notices/queries/owing"
 import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
-import { receiptRows } from "@/lib/core/notices/queries/receipts"
+import { receiptLines, receiptRows } from "@/lib/core/notices/queries/receipts"
+import { copyOfKey } from "@/lib/core/notices/rules/mail-key"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
-import { enterAnswerIn } from "@/lib/core/notices/store/answer"
-import { noticeCopy } from "@/lib/core/notices/store/open"
-import { asksNoLonger, remindRows } from "@/lib/core/notices/store/remind"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { lookAtPhone } from "@/lib/core/people/store/reveal"
-import { isOpen } from "@/lib/core/presence/rules/answer"
-import { answerFields } from "@/lib/core/presence/schema"
-import type { Actor } from "@/lib/kernel/actor"
-import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { asksNoLonger, loadReplyReminder } from "@/lib/core/notices/store/remind"
+import type { Telling } from "@/lib/core/notices/store/send-due"
+import type { Notice } from "@/lib/generated/prisma/client"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import type { Outcome } from "@/lib/kernel/outcome"
-import { accept, refuse } from "@/lib/kernel/outcome"
-import type { Tx } from "@/lib/platform/db"
-import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { callerOf } from "../queries/calls"
-import { loadUnitCalls } from "../queries/unit-calls"
 import { SILENT, unitAgentsOf, unitMembersOf } from "../queries/units"
-import type { callInput } from "../schema"
 
 const HOUR = 3_600_000
 
-async function tellLiaisons(
-  tx: Tx,
-  event: EventHead,
-  silent: readonly ReceiptRow[],
-  whole: ToldWords["whole"],
-  now: Date,
-): Promise<void> {
-  const liaisons = groupedBy(
-    (await unitAgentsOf(event.id, tx)).filter(({ role }) => role === "liaison"),
-    ({ participationId }) => participationId,
-  )
-  const members = await unitMembersOf(
-    event.id,
-    tx,
-    silent.map(({ participationId }) => participationId),
-  )
-  const namesFor = (id: string): string[] =>
-    members.filter(({ units }) => liaisons.get(id)?.some(({ unit }) => units.includes(unit))).map(({ name }) => name)
-  const words = (locale: Locale, id: string) => ({
-    title: wordsFor(locale, "unitReceipts")("silent", { count: namesFor(id).length }),
-    body: silent[0]?.noticeTitle ?? "",
-    lines: [listed(namesFor(id), locale)],
-    whole,
-  })
-  const to = [...liaisons.keys()].filter((id) => namesFor(id).length > 0)
-  await tellPeople(tx, event, { key: `unit:${newId()}`, to, words }, now)
+const TO_LIAISONS = "unit:silent:"
+
+/** Those who owe a reply to a notice, without the people who have said something about a part of the event since. */
+async function loadSilent({ tx, event }: EventReading, noticeId: string): Promise<ReceiptRow[]> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT r.id FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" WHERE n.id = ${noticeId} AND ${SILENT}`
+  const quiet = new Set(rows.map(({ id }) => id))
+  const owing = await loadOwing(event.id, noticeId, await receiptRows(tx, event.id, noticeId, false), tx)
+  return owing.filter(({ recipientId, owedNames }) => owedNames > 0 || quiet.has(recipientId))
 }
 
-async function chaseIn(tx: Tx, event: EventHead, now: Date): Promise<void> {
+/** Names to each liaison their silent people. The key of a message changes with the names. */
+async function loadLiaisonMessage(
+  { tx, event }: EventReading,
+  { id: noticeId, title, answerBy }: Notice,
+  silent: readonly ReceiptRow[],
+  key: string,
+): Promise<Telling & { event: EventHead; to: string[]; keyOf: (id: string) => string }> {
+  const agents = (await unitAgentsOf(event.id, tx)).filter(({ role }) => role === "liaison")
+  const liaisons = groupedBy(agents, ({ participationId }) => participationId)
+  const silentIds = silent.map(({ participationId }) => participationId)
+  const members = silentIds.length > 0 ? await unitMembersOf(event.id, tx, silentIds) : []
+  const namesFor = (id: string): string[] =>
+    members.filter(({ units }) => liaisons.get(id)?.some(({ unit }) => units.includes(unit))).map(({ name }) => name)
+  const words = (locale: Locale, id: string): ToldWords => ({
+    title: wordsFor(locale, "unitReceipts")("silent", { count: namesFor(id).length }),
+    body: title,
+    lines: [listed(namesFor(id), locale)],
+    whole: { about: `silent ${noticeId}`, until: answerBy ? toMinutes(answerBy) : undefined },
+  })
+  const to = [...liaisons.keys()].filter((id) => namesFor(id).length > 0)
+  return { event, key, keyOf: (id) => `${key}:${fingerprint(namesFor(id).join())}:${id}`, to, words }
+}
+
+/** The steps of the event's ladder that have come due for a notice. One whose time had passed when the notice was sent is not taken. */
+async function findSteps(reading: EventReading, notice: Notice): Promise<DueReminder[]> {
+  const { tx, event, now } = reading
+  const { id, title, answerBy, chasedAt, createdAt } = notice
   const { ladder } = event.settings.notices
-  const closed = await closedOf(event.id, tx)
-  for (const { id, title, answerBy, chasedAt, createdAt, ...about } of await tx.notice.findMany({
-    where: { eventId: event.id, wantsAnswer: true, answerBy: { gt: new Date(now.getTime() - HOUR) } },
-  })) {
-    // A step whose time had passed when the notice was sent is not taken.
-    const due = ladder.filter(
-      ({ hours }) =>
-        Number(answerBy) - hours * HOUR > Number(chasedAt ?? createdAt) &&
-        Number(answerBy) - hours * HOUR <= Number(now),
-    )
-    if (due.length === 0 || asksNoLonger(about, closed)) continue
-    const ids = await tx.$queryRaw<
-      { id: string }[]
-    >`SELECT r.id FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" WHERE n.id = ${id} AND ${SILENT}`
-    const quiet = new Set(ids.map((row) => row.id))
-    const receipts = await receiptRows(tx, event.id, id, false)
-    const silent =
-      (await loadOwingUnits(event.id, id, receipts, tx)) ??
-      receipts.filter(({ recipientId, standing }) => quiet.has(recipientId) && isOpen(standing))
-    const reminder = due.findLast(({ step }) => step === "remind")
-    if (reminder)
-      await remindRows(
-        tx,
-        event,
-        silent,
-        { occasion: `${reminder.hours}h`, turn: 1 + ladder.filter(({ step }) => step === "remind").indexOf(reminder) },
-        now,
-      )
-    if (due.some(({ step }) => step === "liaison"))
-      await tellLiaisons(
-        tx,
-        event,
-        silent,
-        { about: `silent ${id}`, until: answerBy ? toMinutes(answerBy) : undefined },
-        now,
-      )
-    await tx.notice.update({ where: { id }, data: { chasedAt: now } })
-    await writeAudit(tx, THE_PROGRAM, {
-      eventId: event.id,
-      action: "notice.remind",
-      subject: { kind: "notice", id, title },
-      after: { people: silent.length },
-    })
+  const due = ladder.filter(({ hours }) => {
+    const at = Number(answerBy) - hours * HOUR
+    return at > Number(chasedAt ?? createdAt) && at <= Number(now)
+  })
+  if (due.length === 0 || !notice.wantsAnswer || Number(answerBy) <= Number(now) - HOUR) return []
+  const silent = await loadSilent(reading, id)
+  const toPeople: (Telling & { event: EventHead })[] = []
+  const reminder = due.findLast(({ step }) => step === "remind")
+  if (reminder) {
+    const turn = 1 + ladder.filter(({ step }) => step === "remind").indexOf(reminder)
+    toPeople.push({ ...(await loadReplyReminder(tx, event, silent, { occasion: `${reminder.hours}h`, turn })), event })
   }
-  for (const { id, name, approvers, saidAt } of await awaitingHeads(event, tx)) {
-    const words = (locale: Locale) => {
+  if (due.some(({ step }) => step === "liaison"))
+    toPeople.push(await loadLiaisonMessage(reading, notice, silent, `${TO_LIAISONS}${id}:${newId()}`))
+  const mark = (): Promise<unknown> => tx.notice.update({ where: { id }, data: { chasedAt: now } })
+  return [{ toPeople, mark, audit: { action: "notice.remind", subject: { kind: "notice", id, title } } }]
+}
+
+/** The waiting messages about a notice that a reply has outdated, also those of a reminder by hand. A liaison gets the remaining names. */
+async function findOutdated(reading: EventReading, notice: Notice, isAsking: boolean): Promise<DueReminder[]> {
+  const { tx, event, waiting } = reading
+  const own = waiting.filter(({ key }) => copyOfKey(key)?.noticeId === notice.id)
+  const receipts = isAsking && own.length > 0 ? await receiptLines(tx, event.id, notice.id) : []
+  const owing = receipts.length > 0 ? await loadOwing(event.id, notice.id, receipts, tx) : []
+  const owingIds = new Set(owing.map(({ participationId }) => participationId))
+  const found: DueReminder[] = [{ outdated: own.filter(({ participationId }) => !owingIds.has(participationId)) }]
+  const toLiaisons = waiting.filter(({ round }) => round.startsWith(TO_LIAISONS + notice.id))
+  for (const [round, messages] of groupedBy(toLiaisons, (message) => message.round)) {
+    const fresh = await loadLiaisonMessage(reading, notice, isAsking ? await loadSilent(reading, notice.id) : [], round)
+    const outdated = messages.filter(({ key, participationId }) => !key.startsWith(fresh.keyOf(participationId)))
+    const to = fresh.to.filter((id) => outdated.some(({ participationId }) => participationId === id))
+    found.push({ outdated, toPeople: [{ ...fresh, to }] })
+  }
+  return found.filter(({ outdated }) => outdated?.length)
+}
+
+/** Asks heads to endorse the requests for leave of the last hour. The key keeps it from being sent again. */
+async function findEndorsements({ tx, event, now }: EventReading): Promise<DueReminder[]> {
+  const recent = (await awaitingHeads(event, tx)).filter(({ saidAt }) => Number(now) - Number(saidAt) < HOUR)
+  return recent.map(({ id, name, approvers }) => {
+    const words = (locale: Locale): ToldWords => {
       const t = wordsFor(locale, "unitReceipts")
       return { title: t("toEndorse"), body: t("askedToEndorse", { name }), lines: [] }
     }
-    if (Number(now) - Number(saidAt) < HOUR)
-      await tellPeople(tx, event, { key: `leave:${id}`, to: approvers, words }, now)
-  }
-}
-
-/** Takes the steps of each event's ladder that have come due, and tells heads of new requests for leave. Safe on several servers. */
-export async function chaseTheSilent(now: Date): Promise<void> {
-  const recent = { gt: new Date(now.getTime() - HOUR) }
-  const where = {
-    archivedAt: null,
-    OR: [
-      { notices: { some: { answerBy: recent } } },
-      { participations: { some: { presence: { some: { decision: "PENDING" as const, saidAt: recent } } } } },
-    ],
-  }
-  for (const { id } of await db().event.findMany({ where, select: { id: true } }))
-    await inEventAs(THE_PROGRAM, id, maySendNotices, async (tx, event) => accept(await chaseIn(tx, event, now)))
-}
-
-/** Begins a call, which shows the number and is recorded as a look at it, or records what came of it, with the answer it brought. Refusals: no_such_notice, being_called, and as `decideAnswer`. */
-export const recordCall = (
-  actor: Actor,
-  { eventId, recipientId, result, note, minutes }: z.output<typeof callInput>,
-  now: Date,
-) =>
-  inEventAs(actor, eventId, maySendNotices, async (tx): Promise<Outcome<null>> => {
-    const copy = await noticeCopy(tx, recipientId)
-    if (copy?.notice.eventId !== eventId) return refuse({ code: "no_such_notice" })
-    const { participationId } = copy
-    const unitCalls = await loadUnitCalls(tx, eventId)
-    const unitCall = unitCalls.get(participationId)
-    const placeIds = unitCall
-      ? [...unitCalls].filter(([, { unit }]) => unit === unitCall.unit).map(([id]) => id)
-      : [participationId]
-    const caller = callerOf(
-      await tx.phoneCall.findFirst({
-        where: { recipient: { participationId: { in: placeIds } } },
-        orderBy: [{ at: "desc" }, { id: "desc" }],
-      }),
-      now,
-    )
-    if (caller && caller.authorId !== actorId(actor)) return refuse({ code: "being_called", name: caller.authorName })
-    if (result === "calling") {
-      const { person } = await tx.participation.findUniqueOrThrow({
-        where: { id: participationId },
-        select: { person: true },
-      })
-      const look = lookAtPhone(eventId, participationId, unitCall?.liaison || person.name)
-      if ((unitCall?.phone ?? person.phone) !== "") await recordLook(tx, actor, look, now)
-    }
-    // What a unit says holds for all the places that it has not named, unless one was answered before.
-    const ofUnit = unitCall ? await receiptRows(tx, eventId, copy.notice.id, false, placeIds) : []
-    const copiesWith = (rows: readonly ReceiptRow[]): string[] => [
-      ...new Set([recipientId, ...rows.map((row) => row.recipientId)]),
-    ]
-    if (result === "attends" || result === "leave") {
-      const answer = answerFields.parse({ answer: result === "leave" ? "LEAVE" : "ATTEND", reason: note })
-      for (const id of copiesWith(ofUnit.filter(({ standing }) => isOpen(standing)))) {
-        const receipt = await enterAnswerIn(tx, actor, id, answer, now)
-        if (!receipt.ok) return receipt
-      }
-    }
-    if (result === "told") {
-      await tx.noticeRecipient.updateMany({
-        where: { id: { in: copiesWith(ofUnit) }, readAt: null },
-        data: { readAt: now },
-      })
-      await writeAudit(tx, actor, {
-        eventId,
-        action: "receipt.update",
-        subject: { kind: "participation", id: participationId, title: "" },
-      })
-    }
-    const nextAt = result === "noAnswer" || result === "later" ? new Date(now.getTime() + minutes * 60_000) : null
-    await tx.phoneCall.create({
-      data: { recipientId, result, note, nextAt, authorId: actorId(actor), authorName: actor.name, at: now },
-    })
-    return accept(null)
+    return { toPeople: [{ event, key: `leave:${id}`, to: approvers, words }] }
   })
+}
+
+export const reminders: ReminderSource = {
+  everyMinutes: 1,
+  rounds: ["reminder:", TO_LIAISONS],
+  events(now: Date) {
+    const recent = { gt: new Date(now.getTime() - HOUR) }
+    const request = { presence: { some: { decision: "PENDING" as const, saidAt: recent } } }
+    return { OR: [{ notices: { some: { answerBy: recent } } }, { participations: { some: request } }] }
+  },
+  async due(reading: EventReading) {
+    const { tx, event } = reading
+    const closed = await closedOf(event.id, tx)
+    const isOff = await isCalledOff(event.id, tx)
+    const found: DueReminder[] = []
+    for (const notice of await tx.notice.findMany({ where: { eventId: event.id } })) {
+      const isAsking = !asksNoLonger(notice, closed) && !(isOff && notice.asksAbout !== "NOTICE")
+      found.push(
+        ...(await findOutdated(reading, notice, isAsking)),
+        ...(isAsking ? await findSteps(reading, notice) : []),
+      )
+    }
+    return [...found, ...(await findEndorsements(reading))]
+  },
+}

@@ -1,5 +1,5 @@
 import { loadReplies } from "@/lib/core/guest-list/queries/attendees"
-import { loadChased } from "@/lib/core/notices/queries/chased"
+import { loadOwing } from "@/lib/core/notices/queries/owing"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { awayFrom, exclusionAt } from "@/lib/core/presence/rules/at-meeting"
@@ -11,6 +11,7 @@ import type { ReminderAudience } from "../schema"
 /** Somebody who is expected at a session that has not begun. */
 export type Expected = {
   readonly id: string
+  readonly attended: readonly ItineraryEntry[]
   readonly first: ItineraryEntry
   readonly next: ItineraryEntry
   /** The sessions of their schedule to which they do not come. */
@@ -33,8 +34,8 @@ export async function loadExpected({ tx, event, plan, now }: PublishedReading): 
   const replies = await loadReplies(tx, event, [...schedules.keys()])
   const receipts = await receiptRows(tx, event.id, null, false)
   const accepted = new Set(receipts.filter(({ standing }) => standing === "attends").map((row) => row.participationId))
-  const chased = await loadChased(event.id, null, receipts, tx)
-  const unanswered = new Map(chased.map(({ participationId, noticeId }) => [participationId, noticeId]))
+  const owing = await loadOwing(event.id, null, receipts, tx)
+  const unanswered = new Map(owing.map(({ participationId, noticeId }) => [participationId, noticeId]))
   return [...schedules].flatMap(([id, entries]) => {
     const reply = replies.get(id)
     if (reply && reply !== "COMING") return []
@@ -47,6 +48,14 @@ export async function loadExpected({ tx, event, plan, now }: PublishedReading): 
     if (!first || !next) return []
     const hasAccepted = reply === "COMING" || accepted.has(id)
     const missedIds = entries.filter((entry) => !attended.includes(entry)).map(({ meetingId }) => meetingId)
-    return { id, first, next, missedIds, hasAccepted, unansweredNoticeId: reply ? undefined : unanswered.get(id) }
+    return {
+      id,
+      attended,
+      first,
+      next,
+      missedIds,
+      hasAccepted,
+      unansweredNoticeId: reply ? undefined : unanswered.get(id),
+    }
   })
 }

@@ -5,19 +5,15 @@ import { jobs as webhooks } from "@/lib/core/webhooks/store/jobs"
 import { jobs as duty } from "@/lib/day/duty/store/jobs"
 import { jobs as materials } from "@/lib/day/materials/store/jobs"
 import { jobs as suggestions } from "@/lib/deputies/suggestions/store/jobs"
-import { jobs as followUp } from "@/lib/follow-up/follow-up/store/jobs"
 import { jobs as neighbours } from "@/lib/integration/neighbours/store/jobs"
 import { jobs as tokens } from "@/lib/integration/tokens/store/jobs"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { jobs as buses } from "@/lib/logistics/buses/store/jobs"
 import { jobs as bookings } from "@/lib/schedule/bookings/store/jobs"
 import { jobs as invitations } from "@/lib/session/invitations/store/jobs"
-import { jobs as shifts } from "@/lib/session/shifts/store/remind"
 import { jobs as tasks } from "@/lib/session/tasks/store/jobs"
-import { jobs as units } from "@/lib/session/unit-receipts/store/jobs"
 import { jobs as veterans } from "@/lib/veterans/store/jobs"
 import { editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
-import { jobs as mailings } from "@/lib/workflows/mailings/store/jobs"
 import { jobs as publishing } from "@/lib/workflows/publishing/store/jobs"
 import { jobs as registration } from "@/lib/workflows/registration/store/jobs"
 
@@ -30,17 +26,13 @@ export const JOBS: ByNoun<readonly Job[]> = {
   bookings,
   neighbours,
   tasks,
-  shifts,
   // A reply to a calendar invitation can end a leave.
   invitations: invitations.map((job) => ({ ...job, run: (now) => editPlanAs(THE_PROGRAM, () => job.run(now), now) })),
-  units,
   duty,
   veterans,
   materials,
   buses,
-  "follow-up": followUp,
   suggestions,
   publishing,
   registration,
-  mailings,
 }

@@ -1,13 +1,13 @@
 import { expect, it, onTestFinished, vi } from "vitest"
 import { audienceChoices } from "@/lib/core/notices/queries/audience-choices"
 import { roundSummary } from "@/lib/core/notices/queries/deliveries"
-import { jobs } from "@/lib/core/notices/store/jobs"
 import { db } from "@/lib/platform/db"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { startMailServer } from "@/tests/store/core/notices/mail/mail-server"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { expectConsole } from "@/tests/support/quiet"
+import { remindOfSecrets } from "@/tests/support/reminders"
 import { firstPeople, queue, tally } from "./queue"
 import { minute, pumpAt, switchOn } from "./sending"
 
@@ -53,7 +53,7 @@ it("administrators are reminded of a client secret on Today from 30 days before 
   const seen = []
   for (const day of ["02-28", "03-01", "03-02", "03-24", "03-25", "04-01"]) {
     const now = at(`2027-${day}`, "09:00")
-    for (const job of jobs) if (job.name === "secret_expiry") await job.run(now)
+    await remindOfSecrets(now)
     const [item] = await waitingFor(admin, now, "en")
     seen.push([item?.sentence.match(/expires|has expired/)?.[0], await db().outboxMessage.count()])
   }

@@ -4,14 +4,13 @@ import { audience } from "@/lib/core/notices/schema"
 import { remindOpen } from "@/lib/core/notices/store/remind"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import { db } from "@/lib/platform/db"
-import { remindOfTasks } from "@/lib/session/tasks/store/remind"
-import { chaseTheSilent } from "@/lib/session/unit-receipts/store/chase"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { lessonPageData } from "@/lib/workflows/lessons/queries/page-data"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { chaseTheSilent, remindOfTasks } from "@/tests/support/reminders"
 
 freshDatabase()
 

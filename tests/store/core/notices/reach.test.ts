@@ -1,10 +1,11 @@
 import { beforeEach, expect, it } from "vitest"
 import { acknowledgeVersion, delegateByToken, noteLinksOpened } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { reachedIn, receiptsFor, receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { shownReach } from "@/lib/core/notices/rules/reach"
-import { reminderPreview } from "@/lib/core/notices/rules/reminder"
+import { groupReminderText, reminderWords } from "@/lib/core/notices/rules/reminder"
 import { sumOf } from "@/lib/core/notices/rules/tally"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
 import { drainOutbox } from "@/lib/core/notices/store/drain"
@@ -19,6 +20,7 @@ import { linksInput } from "@/lib/session/documents/schema/links"
 import { handOutLinks } from "@/lib/session/documents/store/links"
 import { sendLetter } from "@/lib/session/letters/store/letters"
 import { attachingLetters } from "@/lib/session/letters/store/pdf"
+import { loadReminderPreview } from "@/lib/workflows/placeholders/queries/reminder"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -179,23 +181,20 @@ it("the first mail says when and where, a reminder says what was shown, and a le
   expect(first?.text).toMatch(
     /第二次会议定于1月13日 周三 08:30在.*大礼堂召开，.*\s+2027年1月13日 周三 08:30 开始\n.*大礼堂，中山路1号\n/,
   )
-  const shown = reminderPreview("县人大二次会议", await receipts(), null, {
-    t: wordsFor("zh-CN", "notices"),
-    locale: "zh-CN",
-  })
-  expect(shown).toMatchObject({
-    count: 5,
-    names: expect.stringContaining("周海燕"),
-    title: "请回执：县人大二次会议",
-  })
+  const { event } = await eventFor(session.organiser, session.eventId)
+  const t = wordsFor("zh-CN", "notices")
+  const preview = await loadReminderPreview(event, NOW, "zh-CN")
+  expect(preview.owing).toHaveLength(5)
+  expect(preview.owing.map(({ name }) => name)).toContain("周海燕")
+  const shown = reminderWords(preview.event, false, t)
+  expect(shown.title).toBe("请回执：县人大二次会议")
   const namesakes = [
     { participationId: "a", name: "王建军", groupName: "", unit: "县水利局", standing: "unanswered" },
     { participationId: "b", name: "王建军", groupName: "", unit: "县财政局", standing: "attends" },
   ] as const
-  expect(reminderPreview("", namesakes, null, { t: wordsFor("zh-CN", "notices"), locale: "zh-CN" })).toMatchObject({
-    names: "王建军（县水利局）",
-    forGroup: expect.stringContaining("王建军（县水利局）"),
-  })
+  const named = await loadReminderPreview(event, NOW, "zh-CN", { noticeId: null, title: null, receipts: namesakes })
+  expect(named.owing).toMatchObject([{ name: "王建军（县水利局）" }])
+  expect(groupReminderText(named, t, "zh-CN")).toContain("王建军（县水利局）")
   accepted(await remindOpen(session.organiser, session.eventId, null, NOW))
   expect((await mails()).map(({ text }) => text.includes(shown.body))).toEqual([true, true])
   const letter = await letterAsShown(session, await signedLetter(session, []))

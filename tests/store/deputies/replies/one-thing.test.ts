@@ -15,13 +15,13 @@ import { search } from "@/lib/follow-up/follow-up/queries/search"
 import { waiting as followUpWaiting } from "@/lib/follow-up/follow-up/queries/waiting"
 import { moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import { moveItem } from "@/lib/follow-up/follow-up/store/items"
-import { chaseItems } from "@/lib/follow-up/follow-up/store/jobs"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
+import { chaseItems } from "@/tests/support/reminders"
 import { makeUser } from "@/tests/support/users"
 import { deputy, followUpOf, handed, on, partOf, rated, reply, unitLink } from "./office"
 
@@ -70,7 +70,7 @@ test("a suggestion that is handed over stands nowhere under 督办, and is chase
 
   const told = async (day: string) => {
     await db().outboxMessage.deleteMany()
-    accepted(await chaseItems(on(day)))
+    await chaseItems(on(day))
     return JSON.stringify((await db().outboxMessage.findMany()).map(({ payload }) => payload))
   }
   expect(await told("2026-03-10")).toMatch(/第\d+号.*办理期限6月10日/)

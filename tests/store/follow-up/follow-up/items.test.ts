@@ -22,7 +22,6 @@ import { draftCircular, issueCircular } from "@/lib/follow-up/follow-up/store/ci
 import { changeItem, correctStep, deleteItem, removeStep } from "@/lib/follow-up/follow-up/store/corrections"
 import { importLedger } from "@/lib/follow-up/follow-up/store/import"
 import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
-import { chaseItems } from "@/lib/follow-up/follow-up/store/jobs"
 import { printFollowUpList, printItemPaper } from "@/lib/follow-up/follow-up/store/papers"
 import { circularBody, circularLetter } from "@/lib/follow-up/follow-up/templates/letters"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
@@ -35,6 +34,7 @@ import { freshDatabase } from "@/tests/support/database"
 import { markedPdf } from "@/tests/support/marked-files"
 import { textOf } from "@/tests/support/pdf-text"
 import { textInFile } from "@/tests/support/readers/file-text"
+import { chaseItems } from "@/tests/support/reminders"
 import { withSelfApproval } from "@/tests/support/self-approval"
 import { makeUser } from "@/tests/support/users"
 
@@ -86,7 +86,7 @@ test("an item goes from its hand-over to a second look, and the circular keeps t
   await Promise.all([1, 2].map(async () => accepted(await enter(unit, id, "2025-03-04", progress))))
   expect([await db().followUpStep.count({ where: { itemId: id } }), await db().followUpFile.count()]).toEqual([2, 1])
 
-  for (const time of ["02:00", "02:05"]) accepted(await chaseItems(on("2025-03-13", time)))
+  for (const time of ["02:00", "02:05"]) await chaseItems(on("2025-03-13", time))
   expect((await mails()).filter((mail) => mail.includes("还有2个工作日"))).toHaveLength(1)
   accepted(await enter(unit, id, "2025-03-14", { kind: "askExtension", deadline: "5个工作日" }))
   expect(codeOf(await enter(unit, id, "2025-03-14", { kind: "extend" }))).toBe("not_allowed")
@@ -312,4 +312,23 @@ test("a circular without laggards has no section for them, and is signed on its 
   expect(first?.boxes.map(({ text }) => text).join("")).toMatch(
     /没有红牌、黄牌事项。.*二、工作要求.*特此通报.*2033年5月31日/,
   )
+})
+
+test("a reminder that waits in the outbox no longer names an item that has been reported done", async () => {
+  const first = accepted(await open("2024-03-04", { title: "清淤" }))
+  const second = accepted(await open("2024-03-04", { title: "护坡" }))
+  for (const { id, unitId } of [first, second])
+    accepted(await enter(linkOf(unitId), id, "2024-03-04", { kind: "accept" }))
+  await db().outboxMessage.deleteMany()
+  const remindedAt = async (time: string) => {
+    await chaseItems(on("2024-03-14", time))
+    const reminders = (await mails()).filter((mail) => mail.includes("还有2个工作日"))
+    return reminders.map((mail) => ["清淤", "护坡"].filter((title) => mail.includes(title)))
+  }
+  expect(await remindedAt("01:00")).toEqual([["清淤", "护坡"]])
+  expect(await remindedAt("01:05")).toEqual([["清淤", "护坡"]])
+  accepted(await enter(linkOf(first.unitId), first.id, "2024-03-14", { kind: "done" }))
+  expect(await remindedAt("02:05")).toEqual([["护坡"]])
+  accepted(await enter(linkOf(second.unitId), second.id, "2024-03-14", { kind: "done" }))
+  expect(await remindedAt("02:10")).toEqual([])
 })

@@ -7,11 +7,11 @@ import { draftCircular, issueCircular } from "@/lib/follow-up/follow-up/store/ci
 import { changeItem, deleteItem } from "@/lib/follow-up/follow-up/store/corrections"
 import { importLedger } from "@/lib/follow-up/follow-up/store/import"
 import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
-import { chaseItems } from "@/lib/follow-up/follow-up/store/jobs"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { chaseItems } from "@/tests/support/reminders"
 import { expectWayBack, newestStep, notedRows, turnStep, undoNewest } from "@/tests/support/row-steps"
 import { makeUser } from "@/tests/support/users"
 
@@ -82,7 +82,7 @@ test("whoever heard of a step hears of its undo; a reminder is not in the way, b
   const opened = await newestStep()
   accepted(await enter(supervisor, "修路", "05-07", { kind: "extend", deadline: "5个工作日" }))
   const extended = await newestStep()
-  accepted(await chaseItems(on("05-28")))
+  await chaseItems(on("05-28"))
   expect(codeOf(await turnStep(clerk, extended))).toBe("no_such_step")
   expect(accepted(await turnStep(supervisor, extended)).toCall).toEqual(["程子杰"])
   expect(await wholeItem(db(), await idOf("修路"))).toMatchObject({ due: "2025-05-20", extensions: 0 })

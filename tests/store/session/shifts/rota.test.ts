@@ -3,6 +3,8 @@ import { GET as calendar } from "@/app/p/[link]/calendar.ics/route"
 import { GET as sheet } from "@/app/p/[link]/tasks/route"
 import { GET as workCalendar } from "@/app/p/[link]/tasks.ics/route"
 import { moveMeetingInput } from "@/lib/core/meetings/schema"
+import { giveUp } from "@/lib/core/notices/store/settle"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { loadOwnRota } from "@/lib/session/shifts/queries/own"
@@ -12,7 +14,6 @@ import { markAway } from "@/lib/session/shifts/store/away"
 import { addHelpers, removeHelper, saveHelperContact } from "@/lib/session/shifts/store/helpers"
 import { addHolder, adoptFill, removeHolder } from "@/lib/session/shifts/store/holders"
 import { writeToHelpers } from "@/lib/session/shifts/store/message"
-import { remindOfShifts } from "@/lib/session/shifts/store/remind"
 import { allowSignUp, deleteShift, saveShift } from "@/lib/session/shifts/store/shifts"
 import { confirmShifts, giveBackShift, takeShift } from "@/lib/session/shifts/store/sign-up"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -22,6 +23,7 @@ import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { moveMeeting } from "@/tests/support/move-meeting"
 import { readHome } from "@/tests/support/read-home"
+import { remindOfShifts } from "@/tests/support/reminders"
 import { expectWayBack, newestStep, notedRows, turnStep } from "@/tests/support/row-steps"
 import { takeMails, withHelpers } from "./stage"
 
@@ -217,6 +219,20 @@ test("whoever has not confirmed is reminded once, on the day before, and not on 
   expect(await remindOfShifts(at("2027-01-12", "15:00"))).toBe(0)
   await remindOfShifts(at("2027-01-13", "10:00"))
   expect(Object.keys(await takeMails())).toEqual(["郭勇"])
+})
+
+test("the reminder of a shift that is taken away is withdrawn, also from its reader's second channel", async () => {
+  const { addShift, send, eventId, organiser, ids } = await withHelpers()
+  const shiftId = await addShift("签到台", "08:00-10:00", ["苏波"])
+  await send()
+  const now = at("2027-01-12", "10:00")
+  await remindOfShifts(now)
+  const where = { round: { startsWith: "shifts:remind:" }, failedAt: null }
+  await db().outboxMessage.updateMany({ where, data: { fallback: ["sms"] } })
+  await giveUp(Prisma.sql`round LIKE 'shifts:remind:%'`, "refused", now)
+  expect(await db().outboxMessage.count({ where })).toBe(1)
+  accepted(await removeHolder(organiser, { eventId, shiftId, participationId: ids.苏波 }, now))
+  expect(await db().outboxMessage.count({ where })).toBe(0)
 })
 
 test("the organiser writes to all helpers, or to those who have not confirmed, and a double press sends once", async () => {

@@ -4,11 +4,14 @@ import { db } from "@/lib/platform/db"
 import { loadUnmailedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
 import { jobs } from "@/lib/session/tasks/store/jobs"
 import { assignOwner, updateTask } from "@/lib/session/tasks/store/plan"
-import { announceNewTasks, remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { announceNewTasks } from "@/lib/session/tasks/store/remind"
 import { sendTaskNow } from "@/lib/session/tasks/store/send-now"
 import { acceptOwnTasks } from "@/lib/session/tasks/store/work"
+import { REMINDERS } from "@/lib/workflows/nouns/answers/reminders"
+import { sendReminders } from "@/lib/workflows/reminders/store"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { remindOfTasks } from "@/tests/support/reminders"
 import { plenaryWithStaff } from "./stage"
 
 freshDatabase()
@@ -36,6 +39,7 @@ test("the mail about a new task waits for three minutes from the task", async ()
   const { eventId, owner, addTask } = await plenaryWithStaff()
   const id = await addTask("订车")
   for (const { run } of jobs) await run(after(2))
+  await sendReminders([REMINDERS.tasks], after(2))
   expect(await loadUnmailedTaskIds(eventId)).toEqual([id])
   await announceNewTasks(after(3))
   expect(await takeMail(owner.id)).toContain("新交办 · 订车")

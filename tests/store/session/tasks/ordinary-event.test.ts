@@ -12,12 +12,12 @@ import { hasTasks, myTasks } from "@/lib/session/tasks/queries/tasks"
 import { taskTemplates } from "@/lib/session/tasks/queries/templates"
 import { readTaskLine } from "@/lib/session/tasks/rules/line"
 import { createTask } from "@/lib/session/tasks/store/plan"
-import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { finishTask } from "@/lib/session/tasks/store/work"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { LONDON } from "@/tests/support/office-profile"
+import { remindOfTasks } from "@/tests/support/reminders"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
 
 freshDatabase()

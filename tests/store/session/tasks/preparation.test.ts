@@ -8,7 +8,6 @@ import { saveWording } from "@/lib/session/proofreading/store"
 import { areaLeadsOf, taskRecords } from "@/lib/session/tasks/queries/tasks"
 import { editTasksInput, taskRecord } from "@/lib/session/tasks/schema"
 import { editTasks, handOverTasks, saveAreaLeads } from "@/lib/session/tasks/store/plan"
-import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { applyTemplate } from "@/lib/session/tasks/store/templates"
 import { finishTask } from "@/lib/session/tasks/store/work"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
@@ -22,6 +21,7 @@ import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
 import { saveTemplate } from "@/tests/support/imports/template"
 import { moveMeeting } from "@/tests/support/move-meeting"
+import { remindOfTasks } from "@/tests/support/reminders"
 
 freshDatabase()
 filesAgree()

@@ -5,9 +5,9 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { createTaskInput, editTasksInput } from "@/lib/session/tasks/schema"
 import { assignOwner, createTask, editTasks } from "@/lib/session/tasks/store/plan"
-import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { remindOfTasks } from "@/tests/support/reminders"
 import { plenaryWithStaff, takeTaskMails } from "./stage"
 
 freshDatabase({ forEachTest: true })

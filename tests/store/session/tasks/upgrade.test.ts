@@ -6,12 +6,12 @@ import { db } from "@/lib/platform/db"
 import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
 import { taskNews } from "@/lib/session/tasks/rules/news"
 import { ANNOUNCEMENT_COLUMNS } from "@/lib/session/tasks/schema/announcement"
-import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { importEvent } from "@/lib/workflows/event-file/store/import"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { asOwner, freshDatabase } from "@/tests/support/database"
+import { remindOfTasks } from "@/tests/support/reminders"
 import { plenaryWithStaff, takeTaskMails } from "./stage"
 
 freshDatabase({ forEachTest: true })

@@ -3,8 +3,10 @@ import type { EventAccess } from "@/lib/core/events/queries/access"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { decidePresence } from "@/lib/core/leave/store/decide"
 import { receiptLines } from "@/lib/core/notices/queries/receipts"
-import { noticeSettingsInput } from "@/lib/core/notices/schema"
+import { mailPayload, noticeSettingsInput } from "@/lib/core/notices/schema"
 import { answerNotice } from "@/lib/core/notices/store/answer"
+import { changeReplyDeadline } from "@/lib/core/notices/store/change-deadline"
+import { remindOpen } from "@/lib/core/notices/store/remind"
 import { saveNoticeSettings } from "@/lib/core/notices/store/rounds"
 import { answerFields } from "@/lib/core/presence/schema"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
@@ -18,7 +20,7 @@ import { memberSeen } from "@/lib/session/unit-receipts/rules/replies"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
 import { callInput, noticeReplyInput, repliesInput } from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
-import { chaseTheSilent, recordCall } from "@/lib/session/unit-receipts/store/chase"
+import { recordCall } from "@/lib/session/unit-receipts/store/calls"
 import { printReceipt, replyToNotice, settleReply, takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { outlookFor } from "@/lib/workflows/readiness/queries/outlook"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
@@ -27,6 +29,7 @@ import { accepted, codeOf, published } from "@/tests/store/workflows/publishing/
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { chaseTheSilent } from "@/tests/support/reminders"
 
 freshDatabase({ forEachTest: true })
 filesAgree()
@@ -216,6 +219,49 @@ it("climbs the ladder once on two servers, and stops at an answer", async () => 
   expect([await dueAt(41), await dueAt(42)]).toEqual([[], ["会场调整"]])
   await says("王伟", ATTEND)
   expect(await dueAt(42)).toEqual([])
+})
+
+describe("a reminder that waits in the outbox", () => {
+  const waiting = async (kind: string) =>
+    (await db().outboxMessage.findMany({ where: { kind } })).map(({ payload }) => mailPayload.parse(payload))
+  const readers = async () => (await waiting("reminder")).map(({ name }) => name).sort()
+  let noticeId: string
+  beforeEach(async () => {
+    await switchOn({ kind: "folder", url: "/export" })
+    const asking = { wantsAnswer: true, asksAbout: "EVENT", answerBy: minute(48 * 60).toISOString() } as const
+    await notify(session, ["王伟", "李龚", "赵四"].map(idOf), now, asking)
+    noticeId = (await db().notice.findFirstOrThrow({ where: { kind: "EXPLICIT" } })).id
+  })
+
+  it.each([
+    ["timed", 24, () => chaseTheSilent(minute(24 * 60))],
+    ["manual", 1, () => remindOpen(session.organiser, eventId, noticeId, minute(60))],
+  ])("is withdrawn when its reader replies: %s", async (_, hour, remind) => {
+    await remind()
+    expect(await readers()).toEqual(["李龚", "王伟", "赵四"])
+    await says("王伟", ATTEND)
+    await chaseTheSilent(minute(hour * 60 + 1))
+    expect(await readers()).toEqual(["李龚", "赵四"])
+  })
+
+  it("gives way to that of a new deadline", async () => {
+    await chaseTheSilent(minute(24 * 60))
+    const input = { eventId, noticeId, answerBy: minute(72 * 60) }
+    accepted(await changeReplyDeadline(session.organiser, input, minute(24 * 60 + 1)))
+    expect(await readers()).toEqual(["李龚", "王伟", "赵四"])
+  })
+
+  it("names to a liaison only those who are still silent", async () => {
+    const namedAt = async (later: number) => {
+      await chaseTheSilent(minute(36 * 60 + later))
+      return (await waiting("unit")).map(({ values }) => values.detail).filter((detail) => /王伟|李龚/.test(detail))
+    }
+    expect(await namedAt(0)).toEqual([expect.stringContaining("李龚")])
+    await says("李龚", ATTEND)
+    expect(await namedAt(1)).toEqual(["王伟"])
+    await says("王伟", ATTEND)
+    expect(await namedAt(2)).toEqual([])
+  })
 })
 
 it("lists leaders first, lets one of two call, and puts back whoever does not pick up", async () => {

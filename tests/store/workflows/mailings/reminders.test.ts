@@ -10,12 +10,12 @@ import { copyEvent, uploadEvent } from "@/lib/workflows/event-file/store/import"
 import { remindersFor } from "@/lib/workflows/mailings/queries/reminders"
 import { MAILING_LIMITS, reminderInput } from "@/lib/workflows/mailings/schema"
 import { cancelReminder, saveReminder } from "@/lib/workflows/mailings/store/reminders"
-import { sendDueReminders } from "@/lib/workflows/mailings/store/send-reminders"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { FRIDAY, NOW } from "@/tests/store/core/guest-list/conference"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { withMailAndClock } from "@/tests/store/workflows/registration/visitor"
 import { freshDatabase } from "@/tests/support/database"
+import { sendDueReminders } from "@/tests/support/reminders"
 import { tellEverybody, waitingLines } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
 import { answeredForum, deliver, draftForum } from "./forum"
@@ -139,6 +139,28 @@ test("it is worded from the published plan, and not from the draft", async () =>
   const [{ text }] = await runJob(at(13))
   expect(text).toContain("Welcome talk")
   expect(text).not.toContain("Secret draft")
+})
+
+test("one that waits is replaced when its reader's session moves, and withdrawn when they decline", async () => {
+  const forum = await answeredForum(NOW)
+  accepted(await save(forum, { isPerPerson: false }))
+  await sendDueReminders(at(13))
+  const keynote = { where: { title: "Keynote" }, data: { startsAt: at(14, "09:10") } }
+  await db().meeting.updateMany(keynote)
+  await db().event.update({ where: { id: forum.eventId }, data: { draftRevision: { increment: 1 } } })
+  await forum.publish()
+  accepted(await forum.setCell("Bob Ray", "reply", "DECLINED"))
+  const mails = (await runJob(at(13, "10:01"))).filter(({ subject }) => subject.includes("See you"))
+  expect(mails).toMatchObject([{ to: "ann@example.org", text: expect.stringContaining("09:10") }])
+  const byHand = (await waitingLines(at(13, "10:01"))).filter(({ kind }) => kind === "upcoming")
+  expect(byHand).toMatchObject([{ name: "Ed Gray", words: { body: expect.stringContaining("09:10") } }])
+  expect(await runJob(at(13, "10:05"))).toEqual([])
+})
+
+test("one that waits overnight no longer says tomorrow", async () => {
+  accepted(await save(await answeredForum(NOW)))
+  await sendDueReminders(at(13))
+  expect(await runJob(at(14, "07:00"))).toMatchObject([{ subject: expect.stringContaining("See you today") }])
 })
 
 test("it waits for the first publication, and for that of moved days, with which it moves", async () => {

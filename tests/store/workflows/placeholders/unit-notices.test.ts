@@ -1,24 +1,26 @@
 import { beforeAll, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { handMessages } from "@/lib/core/notices/queries/by-hand"
+import { groupReminderText } from "@/lib/core/notices/rules/reminder"
 import { remindOpen } from "@/lib/core/notices/store/remind"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { lettersFor } from "@/lib/session/letters/queries"
 import { staleParts } from "@/lib/session/letters/rules/draft"
 import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { callListFor } from "@/lib/session/unit-receipts/queries/calls"
-import { chaseTheSilent } from "@/lib/session/unit-receipts/store/chase"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { tickLines } from "@/lib/workflows/by-hand/store/tick"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { loadOutdatedParagraph } from "@/lib/workflows/placeholders/queries/outdated-paragraph"
 import { loadPlacesKey } from "@/lib/workflows/placeholders/queries/places"
-import { loadUnitReminder } from "@/lib/workflows/placeholders/queries/reminder"
+import { loadReminderPreview } from "@/lib/workflows/placeholders/queries/reminder"
 import { giveName } from "@/lib/workflows/placeholders/store/give-name"
 import { changePlaces } from "@/lib/workflows/unit-table/store/change"
 import { freshDatabase } from "@/tests/support/database"
+import { chaseTheSilent } from "@/tests/support/reminders"
 import { accepted, MONDAY, type SmallOffice, smallOffice } from "@/tests/support/small-office"
 import { holdByUnit } from "@/tests/support/unit-meeting"
 
@@ -48,6 +50,11 @@ async function post(eventId: string, now = MONDAY): Promise<string> {
 async function loadLetter(eventId: string) {
   const { letters, ground } = await lettersFor(office.admin, eventId)
   return { ...letters[0], stale: staleParts(letters[0], ground) }
+}
+
+async function copyReminder(eventId: string): Promise<string> {
+  const { event } = await eventFor(office.admin, eventId)
+  return groupReminderText(await loadReminderPreview(event, MONDAY, "zh-CN"), wordsFor("zh-CN", "notices"), "zh-CN")
 }
 
 async function loadReminded(eventId: string): Promise<string[]> {
@@ -121,32 +128,42 @@ it("names the units that come for one item below the letter's paragraph", async 
   )
 })
 
-it("tells the leaders of a move, and then chases only the units that owe a name, each once", async () => {
+it("tells the leaders of a move, and then chases those who owe a reply and each unit once, unless they are unticked", async () => {
   const { eventId, meetingId, ids, announce } = await holdByUnit(office, UNITS)
   await announce()
   await post(eventId)
   accepted(await giveName(office.admin, { eventId, participationId: ids[0], text: "马文斌" }, MONDAY))
   await office.correct(meetingId, { from: "14:00", to: "15:30" })
   expect(await post(eventId)).toMatch(/改在.*通知对象：.*周建国.*县教育局主要负责同志；青山镇2人/s)
-  const owing = ["县教育局", "青山镇"]
+  const owing = ["周建国", "李明华", "县教育局", "青山镇"]
   expect((await callListFor(office.admin, eventId, null, MONDAY)).rows.map(({ name }) => name)).toEqual(owing)
   const later = new Date(MONDAY.getTime() + 3_600_000)
-  expect(accepted(await remindOpen(office.admin, eventId, null, later))).toMatchObject({ byPhone: 2 })
-  expect(await loadReminded(eventId)).toEqual(owing)
-  const copied = await loadUnitReminder(office.admin, await eventFor(office.admin, eventId), MONDAY)
-  expect(copied).toMatch(/14:00.*第二会议室.*2 个单位.*：县教育局、青山镇（2 人）。/s)
+  const leader = await db().participation.findFirstOrThrow({ where: { eventId, person: { name: "周建国" } } })
+  expect(accepted(await remindOpen(office.admin, eventId, null, later, [leader.id]))).toMatchObject({ byPhone: 3 })
+  expect(await loadReminded(eventId)).toEqual(owing.slice(1))
+  const copied = await copyReminder(eventId)
+  expect(copied).toMatch(/14:00.*第二会议室.*回执：周建国、李明华。.*2 个单位.*：县教育局、青山镇（2 人）。/s)
   const posted = await post(eventId, later)
   expect(posted).toMatch(/尚未报齐.*县教育局主要负责同志；青山镇2人/s)
-  expect(copied + posted).not.toMatch(/周建国|李明华|马文斌|财政局|以下同志/)
+  expect([posted.includes("李明华"), posted.includes("周建国")]).toEqual([true, false])
+  expect(copied + posted).not.toMatch(/马文斌|财政局/)
 })
 
-it("sends the reminders before a deadline to the units alone", async () => {
+it("sends the reminders before a deadline to everybody who owes a reply", async () => {
   const { eventId, announce } = await holdByUnit(office, "白沙镇2人")
   await announce()
   const answerBy = new Date("2027-03-05T01:00:00Z")
   await db().notice.updateMany({ where: { eventId }, data: { answerBy } })
   await chaseTheSilent(new Date(answerBy.getTime() - 60_000))
-  expect(await loadReminded(eventId)).toEqual(["白沙镇"])
+  expect(await loadReminded(eventId)).toEqual(["周建国", "李明华", "白沙镇"])
+})
+
+it("does not chase a unit that has asked for leave", async () => {
+  const { eventId, ids, announce } = await holdByUnit(office, UNITS)
+  await announce()
+  const by = { saidAt: MONDAY, saidById: "", saidByName: "" }
+  await db().presence.create({ data: { ...by, participationId: ids[0], answer: "LEAVE", decision: "PENDING" } })
+  expect(await copyReminder(eventId)).toContain("：县教育局、青山镇（2 人）。")
 })
 
 it("has one deadline for names, which the letter, the text after a move and the reminder each say once", async () => {
@@ -154,7 +171,7 @@ it("has one deadline for names, which the letter, the text after a move and the 
   await office.correct(meetingId, { note: "请各单位于3月2日12:00前报名。8:50前入场完毕。" })
   await announce()
   await post(eventId)
-  const remind = async () => loadUnitReminder(office.admin, await eventFor(office.admin, eventId), MONDAY)
+  const remind = async () => copyReminder(eventId)
   expect(await remind()).toMatch(/请于 3月2日 周二 12:00 前报送/)
   const { letterId } = accepted(await draftLetter(office.admin, { eventId, kind: "meeting", meetingId }))
   expect(await loadLetter(eventId)).toMatchObject({ answerBy: "2027-03-02T12:00", annexes: ["receipt"] })

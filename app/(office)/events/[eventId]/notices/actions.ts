@@ -53,7 +53,7 @@ import {
   unitAgentInput,
 } from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
-import { recordCall } from "@/lib/session/unit-receipts/store/chase"
+import { recordCall } from "@/lib/session/unit-receipts/store/calls"
 import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/replies"
 import { importChain, importReplies } from "@/lib/workflows/editing/store/aside"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -105,7 +105,7 @@ export const correctListedPeriodAction = formAction(
 export const remindAction = formAction(
   "notice.remind",
   remindInput,
-  (actor, input) => remindOpen(actor, input.eventId, input.noticeId, clock.now()),
+  (actor, input) => remindOpen(actor, input.eventId, input.noticeId, clock.now(), input.exceptIds),
   again,
 )
 export const replyDeadlineAction = timedAction("notice.update", replyDeadlineInput, changeReplyDeadline, again)

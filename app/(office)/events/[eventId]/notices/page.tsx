@@ -5,9 +5,9 @@ import { FailedMails } from "@/components/core/notices/failed-mails"
 import { ReachLine } from "@/components/core/notices/reach-line"
 import { ReceiptBars } from "@/components/core/notices/receipt-bars"
 import { ReceiptList } from "@/components/core/notices/receipt-list"
+import { RemindButton } from "@/components/core/notices/remind-button"
 import { RequestList } from "@/components/core/notices/request-list"
 import { SentList } from "@/components/core/notices/sent-list"
-import { RemindButton } from "@/components/core/notices/small-buttons"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
@@ -22,12 +22,10 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import { replyCountsFor } from "@/lib/core/guest-list/queries/table"
 import { replyTotalsText } from "@/lib/core/guest-list/rules/totals"
 import { leaveMarks } from "@/lib/core/leave/queries/marks"
-import { loadOwingUnits } from "@/lib/core/notices/queries/chased"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { loadReceiptSummary, receiptPageData } from "@/lib/core/notices/queries/page-data"
 import { recipientNames } from "@/lib/core/notices/rules/names"
 import { tallyReach } from "@/lib/core/notices/rules/reach"
-import { reminderPreview, unitReminderPreview } from "@/lib/core/notices/rules/reminder"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
 import { type ReceiptView, receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-view"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
@@ -40,7 +38,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { requestsForDesk } from "@/lib/workflows/late-change/queries/requests"
-import { loadUnitReminder } from "@/lib/workflows/placeholders/queries/reminder"
+import { loadReminderPreview } from "@/lib/workflows/placeholders/queries/reminder"
 import { StepButtons } from "../../../history/step-buttons"
 import { EventUntold } from "../../../today/untold/event-untold"
 import { revealPhoneAction } from "../people/actions"
@@ -106,13 +104,11 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
   const phones = maySeePersonalData(actor, access.membership)
   const asking = selected ?? board.notices.find(({ wantsAnswer }) => wantsAnswer)
   const noticeTitle = selected?.kind !== "EXPLICIT" && !isSmall ? null : (asking?.title ?? null)
-  const owing = await loadOwingUnits(eventId, noticeId, receipts)
-  const reminder = owing
-    ? {
-        ...unitReminderPreview(access.event.title, owing, words),
-        forGroup: await loadUnitReminder(actor, access, clock.now()),
-      }
-    : reminderPreview(access.event.shortTitle, receipts, noticeTitle, words)
+  const preview = await loadReminderPreview(access.event, clock.now(), words.locale, {
+    noticeId,
+    title: noticeTitle,
+    receipts,
+  })
   const deadline = noticeId
     ? selected?.answerBy
     : board.notices.find(({ kind, answerBy }) => kind === "PUBLISHED" && answerBy)?.answerBy
@@ -128,14 +124,14 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
         actions={
           receipts.length > 0 ? (
             <>
-              {board.maySend && reminder.count > 0 ? (
-                <RemindButton eventId={eventId} noticeId={noticeId} reminder={reminder} remind={remindAction} />
+              {board.maySend && preview.owing.length > 0 ? (
+                <RemindButton eventId={eventId} noticeId={noticeId} preview={preview} maySend remind={remindAction} />
               ) : null}
               {board.maySend && asking?.wantsAnswer ? (
                 <DeadlineButton
                   {...{ eventId, noticeId, zone }}
                   current={deadline ? fieldOfInstant(deadline, zone) : ""}
-                  count={reminder.count}
+                  count={preview.owing.length}
                 />
               ) : null}
               {board.maySend && isInChina() ? <ChainButton href={`${base}/chain${ofNotice}`} /> : null}

@@ -1,17 +1,20 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
-import { getTranslations } from "next-intl/server"
+import { getLocale, getTranslations } from "next-intl/server"
 import type { ReactElement } from "react"
+import { remindAction } from "@/app/(office)/events/[eventId]/notices/actions"
 import { Places } from "@/app/(office)/events/[eventId]/people/units/places"
 import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { ClosedNote } from "@/components/core/meeting-state/closed-note"
+import { RemindButton } from "@/components/core/notices/remind-button"
 import { LinkButton } from "@/components/ui/button"
-import { CopyButton } from "@/components/ui/copy-button"
 import { More } from "@/components/ui/more"
 import { mayTakeFiles } from "@/lib/core/events/policy"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import type { Locale } from "@/lib/kernel/locale"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { loadUnitReminder } from "@/lib/workflows/placeholders/queries/reminder"
+import { loadReminderPreview } from "@/lib/workflows/placeholders/queries/reminder"
 import { countsText } from "@/lib/workflows/placeholders/rules/counts-text"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { unitPaperPath } from "@/lib/workflows/small-meetings/schema/unit-papers"
@@ -63,11 +66,14 @@ export default async function MeetingUnitsPage({
   const t = await getTranslations("unitTable")
   const notice = await getTranslations("smallMeetings.notice")
   const mayInvite = small.mayRun && !table.isClosed && !small.meeting.cancelledAt
-  const reminder = await loadUnitReminder(actor, small, clock.now())
+  const preview = await loadReminderPreview(event, clock.now(), (await getLocale()) as Locale)
+  const maySend = maySendNotices(actor, small.membership)
   const actions = (
     <>
       <StepButtons area="placeholders" eventId={event.id} />
-      {reminder && table.may.name ? <CopyButton label={t("copyReminder")} text={reminder} /> : null}
+      {preview.owing.length > 0 && table.may.name ? (
+        <RemindButton eventId={event.id} noticeId={null} preview={preview} maySend={maySend} remind={remindAction} />
+      ) : null}
       {mayTakeFiles(actor) ? <PrintMenu meetingId={meetingId} /> : null}
       {mayInvite ? <LinkButton href={`/meetings/${meetingId}/edit`}>{notice("addPeople")}</LinkButton> : null}
     </>

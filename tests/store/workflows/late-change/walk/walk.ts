@@ -3,8 +3,8 @@ import { undoChangeAction } from "@/app/(office)/events/[eventId]/change/actions
 import type { ChangeKind } from "@/lib/core/contracts/change-kinds"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
-import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { pickerOf, randomOf } from "@/tests/support/random"
+import { remindOfTasks } from "@/tests/support/reminders"
 import {
   type Complaint,
   closedDiffers,

@@ -4,7 +4,7 @@ import { recordHandOut } from "@/lib/core/audit/store"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf, isOfCongress } from "@/lib/core/events/rules/assembly"
-import { loadChased } from "@/lib/core/notices/queries/chased"
+import { loadOwing } from "@/lib/core/notices/queries/owing"
 import { receiptsFor } from "@/lib/core/notices/queries/receipts"
 import { disposition } from "@/lib/kernel/download-name"
 import { aside } from "@/lib/platform/aside"
@@ -32,7 +32,7 @@ export const GET = route(
       header: t(`list.${key}`, { assembly }),
       width: key === "notice" ? 40 : 16,
     }))
-    const open = await loadChased(eventId, notice, receipts)
+    const open = await loadOwing(eventId, notice, receipts)
     const rows = open.map((row) => [
       row.name,
       row.groupName,
