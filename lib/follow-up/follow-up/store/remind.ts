@@ -1,4 +1,4 @@
-import type { ReminderSource } from "@/lib/core/contracts/reminders"
+import type { OfficeReading, ReminderSource } from "@/lib/core/contracts/reminders"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { transaction } from "@/lib/platform/db"
@@ -13,10 +13,12 @@ export const reminders: ReminderSource = {
   rounds: REMINDER_ROUNDS,
   // The office may have set days off one by one.
   prepare: (now) => transaction((tx) => recountItems(tx, THE_PROGRAM, now)),
-  async due({ tx, now, waiting }) {
+  async due({ tx, now, waiting }: OfficeReading) {
     const untold = await tx.followUpStep.groupBy({ by: ["itemId"], where: { announced: false } })
-    const changed = waiting[0] ? [{ changedAt: { gte: waiting[0].since } }] : []
-    const OR = [{ state: { in: [...AT_WORK] } }, { id: { in: untold.map(({ itemId }) => itemId) } }, ...changed]
+    const times = waiting.map(({ since }) => String(since.getTime()))
+    const named = await tx.$queryRaw<{ itemId: string }[]>`
+      SELECT id AS "itemId" FROM "FollowUpItem", jsonb_path_query(told, '$.*') marked WHERE marked::text = ANY(${times})`
+    const OR = [{ state: { in: [...AT_WORK] } }, { id: { in: [...untold, ...named].map(({ itemId }) => itemId) } }]
     const due = await findDueOfItems(await openBooks(tx, THE_PROGRAM, now), { OR }, waiting)
     const subject = { kind: "reminder", id: "follow-up", title: wordsFor(officeLocale(), "followUp")("word") }
     return due ? [{ ...due, audit: { action: "reminder.send", subject } }] : []

@@ -139,13 +139,15 @@ export async function findDueOfItems(
   const rows = await tx.followUpItem.findMany({ where, select: { id: true, told: true } })
   const marksOf = new Map(rows.map((row) => [row.id, Object.entries(marks.parse(row.told ?? {}))]))
   const audienceOf = await audiencesOf(books, items)
-  const isIn = ({ personId, since }: WaitingReminder, [mark, at]: [string, number]): boolean =>
-    at === since.getTime() && mark.endsWith(personId)
-  const marksWithout = ({ id }: WholeItem, messages: readonly WaitingReminder[]): Record<string, number> =>
-    Object.fromEntries(marksOf.get(id)?.filter((entry) => !messages.some((message) => isIn(message, entry))) ?? [])
+  const isIn = ({ personId, since, round }: WaitingReminder, item: WholeItem, [mark, at]: [string, number]): boolean =>
+    at === since.getTime() && mark.endsWith(personId) && round.startsWith("suggestions") === (item.answerPath !== "")
+  const marksWithout = (item: WholeItem, messages: readonly WaitingReminder[]): Record<string, number> =>
+    Object.fromEntries(
+      marksOf.get(item.id)?.filter((entry) => !messages.some((message) => isIn(message, item, entry))) ?? [],
+    )
   const outdated = waiting.filter((message) => {
     const holds = items.flatMap((item) => {
-      const own = marksOf.get(item.id)?.filter((entry) => isIn(message, entry)) ?? []
+      const own = marksOf.get(item.id)?.filter((entry) => isIn(message, item, entry)) ?? []
       if (own.length === 0) return []
       const due = remindersOf(item, lampOf(item, today, ownDays), audienceOf(item), marksWithout(item, [message]), now)
       return own.map(([mark]) => due.some((reminder) => reminder.mark === mark))

@@ -144,8 +144,7 @@ it("tells the leaders of a move, and then chases those who owe a reply and each 
   const copied = await copyReminder(eventId)
   expect(copied).toMatch(/14:00.*第二会议室.*回执：周建国、李明华。.*2 个单位.*：县教育局、青山镇（2 人）。/s)
   const posted = await post(eventId, later)
-  expect(posted).toMatch(/尚未报齐.*县教育局主要负责同志；青山镇2人/s)
-  expect([posted.includes("李明华"), posted.includes("周建国")]).toEqual([true, false])
+  expect(posted).toMatch(/以下同志的回执：李明华。.*请以下单位.*：县教育局主要负责同志；青山镇2人。/s)
   expect(copied + posted).not.toMatch(/马文斌|财政局/)
 })
 
