@@ -52,6 +52,7 @@ const BENCHES = [
   { name: "materials", processes: 1, times: 1, built: true },
   { name: "minutes", processes: 1, times: 1, built: true },
   { name: "past", processes: 1, times: 1, built: true },
+  { name: "publishing", processes: 1, times: 1, built: true },
   { name: "busy", processes: 1, times: 1, built: true },
   { name: "server", processes: 1, times: 1, built: true },
   { name: "readers", processes: 1, times: 1, built: true },

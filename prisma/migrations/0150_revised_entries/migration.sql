@@ -17,14 +17,17 @@ CREATE INDEX "RevisedEntry_eventId_idx" ON "RevisedEntry"("eventId");
 -- AddForeignKey
 ALTER TABLE "RevisedEntry" ADD CONSTRAINT "RevisedEntry_eventId_fkey" FOREIGN KEY ("eventId") REFERENCES "Event"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 
--- Schedules are computed from the plans. Calendars still need the sessions that people have lost, and those that their answers have
--- given them or changed. A SEQUENCE is the version's number, less one, plus `revision`, so none falls.
+-- Schedules are computed from the plans. Calendars still need the sessions that people have lost, and those that their answers give
+-- them or have changed. A SEQUENCE is the version's number, less one, plus `revision`, so none falls.
 WITH latest AS MATERIALIZED (
   SELECT DISTINCT ON ("eventId") id, "eventId", number FROM "PlanVersion" WHERE number IS NOT NULL ORDER BY "eventId", number DESC
 ), named AS MATERIALIZED (
   SELECT DISTINCT latest.id, meeting->>'id' AS "meetingId", person AS "participationId", list = 'notOpenTo' AS "isLeftOut"
   FROM latest JOIN "PlanVersion" v USING (id), jsonb_array_elements(v.snapshot->'meetings') meeting,
     unnest('{attend,chair,speak,serve,notOpenTo}'::text[]) list, jsonb_array_elements_text(meeting->list) person
+), chosen AS MATERIALIZED (
+  SELECT found #>> '{}' AS "meetingId"
+  FROM latest JOIN "PlanVersion" v USING (id), jsonb_path_query(v.snapshot, '$.meetings[*] ? (exists(@.live.optionIds[*])).id') found
 ), own AS MATERIALIZED (
   SELECT latest.id, latest."eventId", i."participationId", entry.*, entry.sequence - (latest.number - 1) AS surplus
   FROM latest JOIN "Itinerary" i ON i."versionId" = latest.id, jsonb_to_recordset(i.entries)
@@ -34,7 +37,7 @@ INSERT INTO "RevisedEntry"
 SELECT own."eventId", own."participationId", own."meetingId", title, "startsAt", "endsAt", greatest(0, surplus)
 FROM own LEFT JOIN named ON (named.id, named."meetingId", named."participationId", named."isLeftOut")
   = (own.id, own."meetingId", own."participationId", open IS TRUE)
-WHERE removed OR surplus > 0 OR (named.id IS NOT NULL) = (open IS TRUE)
+WHERE removed OR surplus > 0 OR (named.id IS NOT NULL) = (open IS TRUE) OR own."meetingId" IN (SELECT "meetingId" FROM chosen)
 ON CONFLICT DO NOTHING;
 
 DROP TABLE "Itinerary";

@@ -17,14 +17,14 @@ function envIn(root: string): NodeJS.ProcessEnv {
 }
 
 /** The folder of the baseline, with its own packages and build. The first call makes it from git's history, which takes minutes. */
-export function checkOutBaseline(): string {
-  const root = path.join(homedir(), ".cache", "huiwu", `baseline-${BASELINE}`)
+export function checkOutBaseline(commit: string = BASELINE): string {
+  const root = path.join(homedir(), ".cache", "huiwu", `baseline-${commit}`)
   const done = path.join(root, ".built")
   if (existsSync(done)) return root
-  process.stderr.write(`building ${BASELINE} in ${root}\n`)
+  process.stderr.write(`building ${commit} in ${root}\n`)
   rmSync(root, { recursive: true, force: true })
   mkdirSync(root, { recursive: true })
-  const archive = execFileSync("git", ["archive", BASELINE], { cwd: productRoot(), maxBuffer: 2 ** 30 })
+  const archive = execFileSync("git", ["archive", commit], { cwd: productRoot(), maxBuffer: 2 ** 30 })
   execFileSync("tar", ["-x"], { cwd: root, input: archive })
   for (const command of ["ci --include=dev", "run build"])
     execFileSync("npm", command.split(" "), { cwd: root, env: envIn(root), stdio: ["ignore", 2, 2] })

@@ -84,7 +84,12 @@ describe.each(releasesAfter("70fa522fa"))("the English conference of %s", (relea
     ["Ben Carver", "who declined the dinner", [KEYNOTE, COINS, POSTERS, PANEL]],
     ["Cleo Dunn", "with a ticket for Thursday", [KEYNOTE, MAPS, POSTERS, DINNER]],
     ["Dev Elliot", "with a ticket for Friday", [PANEL]],
-    ["Eva Frost", "whose new workshop is not published", [KEYNOTE, COINS, POSTERS, DINNER, PANEL]],
+    // Since 0.6.0 a workshop is an answer, which counts without publication.
+    [
+      "Eva Frost",
+      "whose workshop was imported anew",
+      [KEYNOTE, release === "36f3aca5a" ? COINS : MAPS, POSTERS, DINNER, PANEL],
+    ],
   ])("keeps the published schedule of %s, %s", async (name, _, sessions) => {
     expect(await scheduleOf(name)).toEqual(sessions)
   })

@@ -109,23 +109,11 @@ export const roundStart = (people: number, now: Date, urgent = false): Date =>
 export async function tellPeople(
   tx: Tx,
   event: EventHead,
-  {
-    key,
-    keyOf,
-    to,
-    words,
-    heard,
-    head,
-    madeBy,
-    urgentBy,
-    turn = 0,
-    among = 0,
-    waitSeconds = 0,
-    toGroup,
-    letterId,
-  }: Telling,
+  telling: Telling,
   now: Date,
 ): Promise<{ mails: number; reached: number; toCall: string[] }> {
+  const { key, keyOf, to, words, heard, head, madeBy, urgentBy, toGroup, letterId } = telling
+  const { turn = 0, among = 0, waitSeconds = 0 } = telling
   const { id: eventId, shortTitle } = event
   const { open, people: addressed } = await routedPeople(
     tx,

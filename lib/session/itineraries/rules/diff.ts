@@ -97,7 +97,8 @@ function stageChanges(before: ItineraryEntry, after: ItineraryEntry): Change[] {
     const [were = [], are = []] = [before, after].map(({ stage }) => stage?.filter((partner) => partner.role === role))
     const onlyIn = (own: typeof were, other: typeof were): string[] =>
       own.filter(({ id }) => !other.some((partner) => partner.id === id)).map(({ name }) => name)
-    const [joined, left] = [onlyIn(are, were), onlyIn(were, are)]
+    const joined = onlyIn(are, were)
+    const left = onlyIn(were, are)
     const { meetingId, title } = after
     return joined.length + left.length > 0 ? [{ code: "stage_changed", meetingId, title, role, joined, left }] : []
   })

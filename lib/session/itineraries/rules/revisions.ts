@@ -43,16 +43,20 @@ export function revisionsOf(
 ): Map<string, Revision> {
   const idsIn = (plan: PlanSnapshot | null): Set<string> =>
     new Set(plan?.people.map(({ id }) => id).filter((id) => only?.has(id) ?? true))
-  const [wereListed, areListed] = [idsIn(before), idsIn(after)]
+  const wereListed = idsIn(before)
+  const areListed = idsIn(after)
   const staying = [...areListed].filter((id) => wereListed.has(id))
-  const [older, newer] = [before ? sessionsOf(before, only) : [], sessionsOf(after, only)]
+  const older = before ? sessionsOf(before, only) : []
+  const newer = sessionsOf(after, only)
   const byId = (sessions: readonly Session[]): Map<string, Session> =>
     new Map(sessions.map((session) => [session.line.meetingId, session]))
-  const [olderById, newerById] = [byId(older), byId(newer)]
+  const olderById = byId(older)
+  const newerById = byId(newer)
   const touched = new Map(staying.map((id) => [id, { were: [] as Session[], are: [] as Session[] }]))
   // The later sessions come first and by time, which is the order of the entries.
   for (const meetingId of staying.length > 0 ? new Set([...newerById.keys(), ...olderById.keys()]) : []) {
-    const [was, is] = [olderById.get(meetingId), newerById.get(meetingId)]
+    const was = olderById.get(meetingId)
+    const is = newerById.get(meetingId)
     for (const id of findTouched(was, is, staying)) {
       if (was) touched.get(id)?.were.push(was)
       if (is) touched.get(id)?.are.push(is)

@@ -17,7 +17,8 @@ export async function followCalendars(
   const ofNewcomers = itinerariesOf(after, new Set(newcomerIds))
   const parts = [...new Set([...revisions.keys(), ...ofNewcomers.keys()])].map((id) => {
     const { was = [], is = [] } = revisions.get(id) ?? {}
-    const [present, lost] = [ofNewcomers.get(id) ?? is ?? [], lostEntries({ was, is }).map(asRemoved)]
+    const present = ofNewcomers.get(id) ?? is ?? []
+    const lost = lostEntries({ was, is }).map(asRemoved)
     return [id, lost.length > 0 ? [...present, ...lost] : present, was === null || ofNewcomers.has(id)] as const
   })
   await inviteByMail(tx, event, parts, now)

@@ -25,11 +25,15 @@ export async function switchOn(...channels: object[]): Promise<UserActor> {
 /** What the server's pump does at that moment, channel after channel. */
 export async function pumpAt(now: Date): Promise<void> {
   await rewordOutbox(now)
+  let sent = 0
   for (const [kind, settings] of await openChannels()) {
     if (kind === "mailbox") continue
     const transport = openChannel(kind, settings, () => now)
-    await drainChannel(kind, { settings, transport }, () => now).finally(transport.close)
+    sent += await drainChannel(kind, { settings, transport }, () => now).finally(transport.close)
   }
+  // Of a large round, only the head of the queue is worded at a time.
+  const where = { sentAt: null, failedAt: null, payload: { path: ["derived", "wordedAt"], equals: 0 } }
+  if (sent > 0 && (await db().outboxMessage.count({ where })) > 0) await pumpAt(now)
 }
 
 export const noticeTo = ({ eventId }: SmallSession, participationIds: (string | undefined)[], more: object = {}) =>
