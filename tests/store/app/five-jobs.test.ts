@@ -83,7 +83,7 @@ test("server actions lead from a list and a schedule to conflicts, seats, tasks,
     where: { participationId: await idOf("王伟") },
     include: { notice: true },
   })
-  expect(notice.body).toContain("1月13日 周三 09:00在人民会堂大礼堂")
+  expect(notice.body).toContain("开幕：1月13日 周三 09:00，人民会堂大礼堂")
 
   const read = async (name, page = "") => {
     const [link] = /\/p\/[\w-]+/.exec(

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { isDeepStrictEqual } from "node:util"
 import { main } from "@/lib/cli/main"
-import { withoutRetiredFields } from "@/lib/workflows/event-file/rules/upgrade/upgrade"
+import { inCurrentShape } from "@/lib/workflows/event-file/rules/upgrade/upgrade"
 import { commandOf } from "../command"
 import { addTo, isObject, type Surface } from "./compare"
 import { fieldsOf, observing } from "./observe"
@@ -36,8 +36,7 @@ async function flagSurface(lines: readonly string[]): Promise<Surface> {
 }
 
 /** An event file loses its retired fields before a schema sees it. */
-const asValidated = (value: unknown): unknown =>
-  isObject(value) && value.tables ? { ...value, tables: withoutRetiredFields(value.tables) } : value
+const asValidated = (value: unknown): unknown => (isObject(value) && value.tables ? inCurrentShape(value) : value)
 
 /** Runs a line, and adds the choices of its flags and the formats of the JSON files that it reads. */
 function runObserved(line: string, release: string, surface: Surface): Promise<Answer> {

@@ -42,7 +42,7 @@ export async function loadShownMessages(tx: Tx, where: Prisma.OutboxMessageWhere
   ).map((row) => {
     const isWorded = Object(row.payload).derived?.wordedAt !== 0
     // Thousands may have no words yet, and were written a moment ago.
-    const mail = isWorded ? mailPayload.parse(row.payload) : (row.payload as MailPayload)
+    const mail = isWorded ? mailPayload.parse(row.payload) : (Object(row.payload) as MailPayload)
     const { subject, text, short, calendar, pageOf = "", name: to } = mail
     const shortShown = short?.replaceAll(ownPageMark(pageOf), address ?? "") ?? ""
     return {

@@ -78,6 +78,8 @@ function plainParts(change: Change, t: Translator<"changes">, zone: string, loca
     return { title: "", label: textIn(change.words, locale), before: null, after: null }
   if (change.code === "link_changed")
     return { title: change.title, label: t(change.code, { news: change.news }), before: null, after: null }
+  if (change.code === "stage_changed")
+    return { title: change.title, label: stageWords(change, t, locale), before: null, after: null }
   const when = (iso: string): string => dayAndTime(new Date(iso), zone, locale)
   const compare = (title: string, before: string, after: string): ChangeParts => {
     const none = t("none")
@@ -124,8 +126,6 @@ function plainParts(change: Change, t: Translator<"changes">, zone: string, loca
         before: speechWords(change.before, t, locale) || null,
         after: speechWords(change.items, t, locale) || null,
       }
-    case "stage_changed":
-      return { title: change.title, label: stageWords(change, t, locale), before: null, after: null }
     case "dress_changed":
       return compare(change.title, change.before, change.dress)
     case "note_changed":

@@ -6,13 +6,13 @@ import { fileColumnsOf, planTable, recordTable } from "@/lib/kernel/tables/table
 import { withoutPersonalData } from "@/lib/workflows/event-file/rules/anonymous"
 import { forNextTime } from "@/lib/workflows/event-file/rules/next-time"
 import { parseEventFile, rowsIn } from "@/lib/workflows/event-file/rules/read"
-import { withoutRetiredFields } from "@/lib/workflows/event-file/rules/upgrade/upgrade"
+import { inCurrentShape } from "@/lib/workflows/event-file/rules/upgrade/upgrade"
 import { eventFile } from "@/lib/workflows/event-file/schema/file"
 import { FILE_TABLES } from "@/lib/workflows/event-file/schema/tables"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 
 const written = JSON.parse(readFileSync("tests/fixtures/frozen/event-1.json", "utf8"))
-const file = eventFile.parse({ ...written, tables: withoutRetiredFields(written.tables) })
+const file = eventFile.parse(inCurrentShape(written))
 const [event] = file.tables.Event
 const [person] = file.tables.Person
 const [place] = file.tables.Participation

@@ -7,8 +7,9 @@ import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { fileTables } from "@/lib/workflows/event-file/schema/tables"
 
 const text = readFileSync("tests/fixtures/frozen/event-1.json", "utf8")
-/** The file without the marks of its tasks, which become columns. */
-const stored = JSON.parse(text)
+/** The file without the marks of its tasks, which become columns, and without the schedules, which are computed. */
+const stored = { ...JSON.parse(text), version: 2 }
+delete stored.tables.Itinerary
 for (const task of stored.tables.Task) delete task.told
 const times = (count: number, item: (at: number) => string): string =>
   Array.from({ length: count }, (_, at) => item(at)).join(",")

@@ -26,6 +26,7 @@ const EXPORTS = {
   "on-change": "onChange",
   "person-lines": "lines",
   "personal-copy": "personalCopy",
+  reminders: "reminders",
   "row-steps": "rowSteps",
   "schedule-parts": "schedulePart",
   search: "search",
