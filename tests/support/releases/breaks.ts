@@ -18,6 +18,7 @@ export const BREAKS: Readonly<Record<string, readonly Break[]>> = {
   "`past`": [{ in: "addresses.json", differences: [/^parameters of \/meetings: past\??$/] }],
   饮食要求: [{ in: "addresses.json", differences: [/^headings of .*: 饮食要求$/] }],
   "/change/check": [{ in: "commands.json", differences: ["methods of /events/[]/change/check: GET"] }],
+  "`Itinerary`": [{ in: "commands.json", differences: [/^format of event\.json: (?:tables\.Itinerary|version=1$)/] }],
   "`told`": [{ in: "commands.json", differences: [/^format of \w+\.json: tables\.Task\[\]\.told\??$/] }],
   "`alternatives`": [
     {

@@ -8,4 +8,11 @@ import { reminders as units } from "@/lib/session/unit-receipts/store/chase"
 import { reminders as mailings } from "@/lib/workflows/mailings/store/send-reminders"
 
 /** What the job `reminders` asks. */
-export const REMINDERS: ByNoun<ReminderSource> = { notices, tasks, shifts, units, "follow-up": followUp, mailings }
+export const REMINDERS: ByNoun<ReminderSource> = {
+  notices,
+  tasks,
+  shifts,
+  units,
+  "follow-up": followUp,
+  mailings,
+}

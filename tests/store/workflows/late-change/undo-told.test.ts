@@ -3,15 +3,17 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
-import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { checkVersion } from "@/lib/workflows/publishing/store/check"
+import { confirmUrgent, publishVersion } from "@/lib/workflows/publishing/store/publish"
 import { previewInput } from "@/lib/workflows/review/schema"
 import { previewReview } from "@/lib/workflows/review/store/preview"
+import { switchOn } from "@/tests/store/core/channels/sending"
 import { freshDatabase } from "@/tests/support/database"
 import { reviewChange } from "@/tests/support/late-change"
 import { accepted, NOW } from "../publishing/flow"
 import { atForm, busySession } from "./busy-session"
 import { namesConcernedBy } from "./concerned"
-import { later } from "./desk"
+import { lateDesk, later } from "./desk"
 
 freshDatabase({ forEachTest: true })
 beforeEach(() => {
@@ -67,4 +69,24 @@ test("the undo of a change that was never published asks, and names the person, 
   const { asked } = await atForm(() => undo(organiser, { eventId, changeId }, later(7)))
   expect(asked).toContain("恢复为变动前的状态")
   expect(asked.split("\n").at(-1)).toBe("请电话通知王伟。")
+})
+
+test("somebody whose joining is undone is told by the correction, and the user is not asked to tell them", async () => {
+  const { session, asked, confirm } = await lateDesk()
+  const { eventId, organiser } = session
+  await switchOn({ kind: "mail", url: "smtp://mail.invalid", sign: "office@example.org" })
+  const publish = async ({ versionId }, now: Date) => {
+    accepted(await checkVersion(session.checker, versionId, now))
+    accepted(await publishVersion(organiser, versionId, now))
+  }
+  const joined = accepted(await confirm(asked({ what: "joins", name: "韩雪梅", category: "DEPUTY" })))
+  const { changeId } = joined
+  await publish(joined, later(5))
+  await db().person.updateMany({ where: { name: "韩雪梅" }, data: { email: "han@example.org" } })
+  const undoing = await atForm(() => editPlan(undoChange)(organiser, { eventId, changeId }, later(6)))
+  expect(undoing.asked).not.toContain("另行告知")
+  await undoing.agree()
+  await publish(accepted(await reviewChange(organiser, { eventId, changeId }, later(7))), later(7))
+  const where = { payload: { path: ["to"], equals: "han@example.org" } }
+  expect(await db().outboxMessage.findMany({ where })).toMatchObject([{ kind: "change" }])
 })

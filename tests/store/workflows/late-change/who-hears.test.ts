@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest"
 import { recordReturn } from "@/lib/core/leave/store/periods"
+import { updateParticipant } from "@/lib/core/people/store/edit"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
@@ -9,7 +10,8 @@ import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
 import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { notifiedChanges } from "@/tests/support/schedules"
-import { accepted, NOW } from "../publishing/flow"
+import { tellEverybody, waitingLines } from "@/tests/support/untold"
+import { accepted, NOW, published } from "../publishing/flow"
 import { at } from "../publishing/session"
 import { atForm } from "./busy-session"
 import { type LateDesk, lateDesk, later, saidBy } from "./desk"
@@ -74,4 +76,39 @@ test("a change to another meeting publishes a return, with its seat and confirma
   expect((await latestPublished(db(), eventId)).snapshot.meetings.flatMap(({ away = [] }) => away)).toEqual([])
   const changes = (await notifiedChanges({ id: versionId })).get(participationId)
   expect(JSON.stringify(changes)).toMatch(/seat_given.*您已销假/)
+})
+
+test("somebody who loses or gains the right to vote hears of it when that is published, and nobody else does", async () => {
+  const { session, idOf } = await lateDesk(async ({ opening, people }) => {
+    await db().participation.update({ where: { id: people.赵四 }, data: { groupId: null } })
+    // She attends in either category, so that nothing else changes for her.
+    await db().meetingScope.create({
+      data: { meetingId: opening, role: "ATTEND", kind: "PERSON", participationId: people.赵四 },
+    })
+  })
+  const { eventId, organiser } = session
+  const toRing = async () =>
+    (await waitingLines(later(9))).map(({ name, words }) => [name, ...words.lines.map(({ text }) => text)])
+  const become = async (category: string): Promise<string> => {
+    const patch = { category }
+    const { asked, agree } = await atForm(() =>
+      editPlan(updateParticipant)(organiser, { eventId, id: idOf("赵四"), patch }),
+    )
+    await agree()
+    return asked
+  }
+  await tellEverybody(later(1))
+  expect(await become("OBSERVER")).not.toContain("不发送通知")
+  expect(await toRing()).toEqual([])
+  await published(session, later(2))
+  expect(await toRing()).toEqual([["赵四", "您的参会身份已调整，在本次会议上不再有表决权。"]])
+  await become("DEPUTY")
+  await published(session, later(3))
+  expect(await toRing()).toEqual([])
+  await become("OBSERVER")
+  await published(session, later(4))
+  await tellEverybody(later(5))
+  await become("DEPUTY")
+  await published(session, later(6))
+  expect(await toRing()).toEqual([["赵四", "您的参会身份已调整，在本次会议上有表决权。"]])
 })
