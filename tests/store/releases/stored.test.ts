@@ -229,7 +229,9 @@ async function lostByImport(file: string): Promise<string[]> {
   const counted = await ask(database.url, 'SELECT * FROM "CountSheet"')
   const sheets = { tables: tables.CountSheet?.length ? { CountSheet: counted } : {} }
   const now = { ...withoutIds(readFileSync(again, "utf8")), ...withoutIds(JSON.stringify(sheets)) }
-  const lost = Object.entries(tables).flatMap(([name, rows]) => {
+  // Schedules are computed from the versions. schedules.test.ts compares them with the stored ones.
+  const { Itinerary: _, ...kept } = tables
+  const lost = Object.entries(kept).flatMap(([name, rows]) => {
     const others = now[name] ?? []
     if (others.length !== rows.length) return [`${name} had ${rows.length} rows and has ${others.length}`]
     const nearest = (row: unknown) =>

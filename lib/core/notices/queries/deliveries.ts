@@ -19,6 +19,7 @@ import { ownPageMark, withOwnPage } from "../rules/own-page"
 import { UNDO_SECONDS } from "../rules/retry"
 import { type MailPayload, mailPayload } from "../schema"
 import { loadOverLimit } from "./daily-limit"
+import { IS_UNWORDED } from "./unworded"
 export const DELIVERY_STATES = ["waiting", "accepted", "delivered", "read", "passed", "failed"] as const
 type State = (typeof DELIVERY_STATES)[number]
 
@@ -124,8 +125,10 @@ export async function deliveriesFor(
     db().$queryRaw<
       { channel: SendingChannel; state: State; count: number }[]
     >`SELECT channel, ${STATE} AS state, count(*)::int ${own} GROUP BY 1, 2 ORDER BY 1`,
-    db().$queryRaw<{ id: string; name: string; channel: SendingChannel; state: State; lastError: string | null }[]>`
-      SELECT id, payload->>'name' AS name, channel, ${STATE} AS state, "lastError" ${found}
+    db().$queryRaw<
+      { id: string; name: string; channel: SendingChannel; state: State; lastError: string | null; isWorded: boolean }[]
+    >`
+      SELECT id, payload->>'name' AS name, channel, ${STATE} AS state, "lastError", (${IS_UNWORDED}) IS NOT TRUE AS "isWorded" ${found}
       ORDER BY "lastError" IS NULL, fallback <> '{}', number LIMIT ${take} OFFSET ${skip}`,
     storedChannels(),
   ])

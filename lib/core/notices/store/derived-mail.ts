@@ -6,13 +6,14 @@ import { inChunks } from "@/lib/platform/in-chunks"
 import { newId } from "@/lib/platform/new-id"
 import { DERIVED_SUBJECT } from "../queries/by-hand"
 import type { Recipient } from "../queries/mail-writer"
+import { IS_UNWORDED } from "../queries/unworded"
 import { copyOfKey, noticeRound } from "../rules/mail-key"
 import type { MailPayload } from "../schema"
 import type { HandMessage } from "../schema/by-hand"
 import type { HeardRow, WaitingMessage } from "../schema/heard"
 import { moveToRound } from "./heard"
 import { dropNeedlessCopies } from "./needless-copies"
-import { IS_IN_DOUBT, IS_UNWORDED, isFree, isPausedAt, SENDING_ORDER } from "./take"
+import { IS_IN_DOUBT, isFree, isPausedAt, SENDING_ORDER } from "./take"
 
 /** Milliseconds for which a wording counts as fresh. */
 const FRESH_FOR = 60_000

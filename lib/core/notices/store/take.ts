@@ -6,6 +6,7 @@ import type { SendingChannel } from "@/lib/kernel/channels"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db, type Tx, transaction } from "@/lib/platform/db"
+import { IS_UNWORDED } from "../queries/unworded"
 import type { MailPayload } from "../schema"
 
 /** After this time a row locked by a dead process can be sent by another one. */
@@ -36,9 +37,6 @@ export function isPausedAt(now: Date, alias: "own" | "m"): Prisma.Sql {
     WHERE line.kind = ${message}.channel AND "pausedUntil" > ${now} AND "pausedUntil" <= ${addMinutes(now, DAY)}
       AND ("trialAt" IS NULL OR "trialAt" > ${now} OR ${message}."refusedAt" IS NOT NULL))`
 }
-
-/** SQL condition: the worker has yet to word the message. The index `OutboxMessage_unworded` has these. */
-export const IS_UNWORDED = Prisma.sql`payload->'derived'->>'wordedAt' = '0'`
 
 /** SQL condition: `own` has no words, or is to be merged with a message to the same reader that has none. */
 const WAITS_FOR_WORDS = Prisma.sql`payload->'derived' IS NOT NULL AND EXISTS (SELECT FROM "OutboxMessage"

@@ -1,5 +1,5 @@
 import { eventFor } from "@/lib/core/events/queries/access"
-import { IS_UNWORDED } from "@/lib/core/notices/store/take"
+import { IS_UNWORDED } from "@/lib/core/notices/queries/unworded"
 import type { MessageKeys } from "@/lib/core/notices/store/written-keys"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"

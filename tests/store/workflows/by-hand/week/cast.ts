@@ -34,6 +34,8 @@ export const POSTS = ["签到台", "存衣处", "会场引导"]
 export const POST_PLACES = ["迎宾廊", "候车亭"]
 export const HELPERS = [...STAFF, ...UNLUCKY]
 export const TASK = "调试音响"
+/** When a ride is to arrive. That may be at any minute. */
+export const ARRIVAL = "arrival by car"
 
 /**
  * When each thing begins at first. Things move by whole half hours, so the minutes past the half hour identify them. Ends, and the
@@ -62,10 +64,10 @@ export const STARTS: Readonly<Record<string, string>> = {
 export const MEETING_MINUTES = 51
 export const BUS_RUN = { before: 28, after: 2, minutes: 10 }
 
-export const KINDS = ["meeting", "seat", "bed", "bus", "meal", "shift", "post", "task", "car"] as const
+export const KINDS = ["meeting", "seat", "bed", "bus", "meal", "shift", "post", "task", "car", "arrival"] as const
 export type Kind = (typeof KINDS)[number]
 
-/** A key is one of `STARTS`, "bed", or "seat at <meeting>". */
+/** A key is one of `STARTS`, "bed", `ARRIVAL`, or "seat at <meeting>". */
 export function kindOf(key: string): Kind {
   if (MEETINGS.includes(key)) return "meeting"
   if (MEALS.includes(key)) return "meal"

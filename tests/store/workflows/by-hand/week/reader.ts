@@ -72,6 +72,7 @@ function tokensIn(sentence: string, pattern: RegExp | undefined): Token[] {
 
 /** What a sentence is about. `topic`: the meeting that the text has named last. */
 function keysIn(sentence: string, topic: string | undefined): string[] {
+  if (/^预计.*到达$/.test(sentence)) return [cast.ARRIVAL]
   // A room that stands beside a post is the place of that post.
   const posts = cast.POSTS.filter((post) => sentence.includes(post))
   if (posts.length > 0) return posts
@@ -93,7 +94,7 @@ function keysIn(sentence: string, topic: string | undefined): string[] {
 function valuesIn(sentence: string, key: string, isOld: boolean): cast.Values {
   const kind = cast.kindOf(key)
   const tokens = (pattern?: RegExp): Token[] => tokensIn(sentence, pattern).filter((token) => token.isOld === isOld)
-  const time = tokens(TIME).findLast(({ value }) => keyOfTime(value) === key)
+  const time = tokens(TIME).findLast(({ value }) => key === cast.ARRIVAL || keyOfTime(value) === key)
   const day = tokens(DAY).findLast(({ index }) => key in cast.STARTS && (!time || index < time.index))
   const places = tokens(PLACES[kind])
   // A sentence that names both buses puts nobody on either.

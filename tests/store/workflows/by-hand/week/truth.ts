@@ -6,6 +6,7 @@ import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { at } from "../../publishing/session"
 import {
+  ARRIVAL,
   DEBATES,
   DEPUTIES,
   type Fact,
@@ -103,7 +104,15 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
     where: { kind: "PICK_UP", trip: { state: { not: "CANCELLED" } } },
     include: { trip: { include: { vehicle: true } }, request: { include: { riders: NAME } } },
   })
-  for (const { at: start, trip, request } of pickUps)
-    for (const { person } of request.riders) people[person.name].car = factAt(start, trip.endsAt, trip.vehicle.plate)
+  for (const { at: start, trip, request } of pickUps) {
+    const where = { kind: "DROP_OFF", tripId: trip.id, requestId: request.id, at: { gt: start } } as const
+    const { at: arrival } = await db().tripStop.findFirstOrThrow({ where, orderBy: { at: "asc" } })
+    const car = factAt(start, trip.endsAt, trip.vehicle.plate)
+    for (const { person } of request.riders)
+      Object.assign(people[person.name], {
+        car,
+        [ARRIVAL]: { from: car.from, until: car.until, time: timeOf(arrival, ZONE) },
+      })
+  }
   return { now, people, common, onLeave, followers, regained, unpublished: [...unpublished] }
 }

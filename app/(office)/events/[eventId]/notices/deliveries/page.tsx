@@ -122,10 +122,10 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
                 hint={t("person")}
                 label={t("messages")}
                 columns={[t("person"), t("channel"), t("state"), t("reason")]}
-                rows={pageData.messages.map(({ id, name, channel, state, lastError }) => ({
+                rows={pageData.messages.map(({ id, name, channel, state, lastError, isWorded }) => ({
                   key: id,
                   cells: [
-                    channel === "mail" ? mailLink(`${listAddress}&mail=${id}`, name) : name,
+                    channel === "mail" && isWorded ? mailLink(`${listAddress}&mail=${id}`, name) : name,
                     t(`kinds.${channel}`),
                     <Badge
                       key="state"
