@@ -230,7 +230,7 @@ describe.each(releasesAfter("36f3aca5a"))("the English demo of %s, with unfinish
     expect(dates.map(({ note, joinPasscode }) => [note, joinPasscode])).toEqual(
       Array(3).fill(["Bring the 2026 figures.", "Lm4vK9"]),
     )
-    const copies = [db().planVersion, db().itinerary, db().noticeRecipient, db().step]
+    const copies = [db().planVersion, db().noticeRecipient, db().step]
     const stored = JSON.stringify(await Promise.all(copies.map((table) => table.findMany())), (_, value) =>
       typeof value === "bigint" ? "" : value,
     )

@@ -146,11 +146,11 @@ it("no other server takes a mail whose answer is still awaited", async () => {
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] })
   onTestFinished(() => void vi.useRealTimers())
   const send = async () => {
-    now = minute(9)
-    vi.advanceTimersByTime(60_000)
+    now = minute(0.25)
+    vi.advanceTimersByTime(15_000)
     await expect
       .poll(async () => (await db().outboxMessage.findFirst())?.lockedUntil, { timeout: 30_000 })
-      .toEqual(minute(19))
+      .toEqual(minute(1.25))
     return { sent: true } as const
   }
   expect(await drainOutbox(() => now, { send, close: () => {} })).toMatchObject({ sent: 1 })

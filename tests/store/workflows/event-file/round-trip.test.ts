@@ -50,7 +50,7 @@ beforeAll(async () => {
 }, 120_000)
 
 test.each([
-  ["of a later version", () => edited((file) => Object.assign(file, { version: 2 })), "event_file_newer"],
+  ["of a later version", () => edited((file) => Object.assign(file, { version: 3 })), "event_file_newer"],
   ["cut off", () => text.slice(0, -100), "event_file_broken"],
   ["of 200 MB", () => Buffer.alloc(200 * 2 ** 20), "event_file_too_big"],
   ["that is small and unpacks to 21 MB", () => zipped(text.padEnd(21 * 2 ** 20)), "event_file_needs_command"],

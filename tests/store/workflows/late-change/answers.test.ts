@@ -162,7 +162,7 @@ it("tells whoever gives the report instead, on their page too, and confirms the 
   await setAgenda("赵四", "赵四海")
   const input = { ...leave("赵四"), answers: { [`meetings:SPEAK ${session.opening}`]: idOf("王伟") } }
   const { changeId, told } = await carryOut(input)
-  expect(told).toEqual(["周海燕", "王伟", "赵四"].sort())
+  expect(told, "the chair too").toEqual(["周海燕", "李龚", "王伟", "赵四"].sort())
   expect(await speakers()).toEqual({ agenda: ["王伟", "赵四海"], scope: [idOf("王伟")] })
   expect(await pageOf(idOf("王伟"))).toMatchObject({
     role: "SPEAK",
@@ -208,11 +208,11 @@ it("lets a substitute speak, under their own post, and mails them", async () => 
     where: { standsForId: idOf("孙立") },
     include: { person: true },
   })
-  expect(mails, "to both").toBe(2)
+  expect(mails, "to both, and to the chair").toBe(3)
   expect(person.email).toBe("zhouzheng@example.cn")
   expect(await speakers()).toEqual({ agenda: ["副局长 周正"], scope: [id] })
   expect(await late.seats()).toMatchObject({ 周正: "0/1/0" })
-  expect(told).toEqual(["周正", "周海燕", "孙立"].sort())
+  expect(told).toEqual(["周正", "周海燕", "孙立", "李龚"].sort())
   await publishAndRead((await undo(changeId)).versionId)
   expect(await speakers()).toEqual(before)
 })
