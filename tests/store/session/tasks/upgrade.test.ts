@@ -71,7 +71,7 @@ test("an event file that has only the marks gives what the upgrade gives", async
     task.told = marks[task.id] ?? {}
   }
   for (const helper of file.tables.TaskHelper) delete helper.announcedAt
-  const earlier = accepted(parseEventFile(JSON.stringify(file)))
+  const earlier = accepted(parseEventFile(JSON.stringify({ ...file, version: 1 })))
   const inUtc = (rows: unknown): unknown =>
     JSON.parse(JSON.stringify(rows), (_, value) => (/^\d{4}-.*T/.test(value) ? new Date(value) : value))
   expect(inUtc([earlier.tables.Task, earlier.tables.TaskHelper])).toEqual(inUtc([expected.Task, expected.TaskHelper]))

@@ -6,6 +6,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { editLayout, startLayout } from "@/lib/seating/store/layout"
 import { applyMoves } from "@/lib/seating/store/move"
+import { changesSince } from "@/lib/session/itineraries/queries/changes-since"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { publishedHall } from "@/lib/session/itineraries/queries/published-hall"
 import { freshDatabase } from "@/tests/support/database"
@@ -41,7 +42,7 @@ async function phoneOf(name) {
   const { seat } = part.entries.find(({ meetingId }) => meetingId === session.opening)
   const view = (await seatViews(delegate, "link", part)).get(session.opening)
   return {
-    changes: part.changes.map(({ code }) => code),
+    changes: (await changesSince(delegate, part, part.version.number - 1)).map(({ code }) => code),
     way: wayWords({ venues: wordsFor("en", "venues") }, seat, view),
     hall: await publishedHall(delegate, part.version.id, session.opening),
   }
