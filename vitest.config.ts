@@ -26,6 +26,10 @@ const shared = {
     "--max-semi-space-size=64",
     // No processor is idle, so helper threads only add work.
     "--single-threaded-gc",
+    // A worker runs hundreds of files, and would compile the same functions again and again.
+    "--no-flush-bytecode",
+    // The loaded product alone fills the usual heap, which is then collected in full every few seconds.
+    "--initial-old-space-size=1500",
   ],
   // Sources are translated once for all runs, until they change.
   experimental: { fsModuleCache: true },

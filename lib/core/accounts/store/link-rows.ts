@@ -95,9 +95,12 @@ export async function makeLinks(
     const language = languages.get(holder.id) ?? null
     return { id, participationId: holder.id, seenVersion, language, standingLinkId, token: linkToken(id, secret) }
   })
-  await tx.personalLink.createMany({
-    data: made.map(({ token, ...row }) => ({ ...row, tokenHash: linkTokenHash(token), createdAt: clock.now() })),
-  })
+  // As JSON: the client takes a second to compile a statement for 3,000 rows.
+  const rows = JSON.stringify(made.map(({ token, ...row }) => ({ ...row, tokenHash: linkTokenHash(token) })))
+  await tx.$executeRaw`
+    INSERT INTO "PersonalLink" (id, "participationId", "seenVersion", language, "standingLinkId", "tokenHash", "createdAt")
+    SELECT id, "participationId", "seenVersion", language, "standingLinkId", "tokenHash", ${clock.now()}
+    FROM json_populate_recordset(NULL::"PersonalLink", ${rows}::json)`
   return made.map(({ participationId, token }) => ({ participationId, path: linkPath(token) }))
 }
 

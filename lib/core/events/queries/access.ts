@@ -1,25 +1,27 @@
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
-import { db, type Tx } from "@/lib/platform/db"
+import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { readOncePerPage } from "@/lib/platform/read-once"
 import { mayReadOfficeDuty, maySeeEvent } from "../policy"
 import { type EventHead, eventSettings, type Membership, OFFICE_ID } from "../schema"
 
 export type EventAccess = { event: EventHead; membership: Membership }
 
-const readEvent = readOncePerPage((tx, id: string, userId: string) =>
-  tx.event.findUnique({ where: { id }, include: { members: { where: { userId }, select: { areas: true } } } }),
+type EventRow = Omit<EventHead, "settings"> & { readonly settings: unknown; readonly membership: Membership }
+
+const readEvent = readOncePerPage(
+  (tx, id: string, userId: string) => tx.$queryRaw<EventRow[]>`
+    ${PREPARED} SELECT id, title, "shortTitle", "startsOn", "endsOn", zone, "draftRevision", settings, kind,
+      (SELECT json_build_object('areas', coalesce(areas, '{}')) FROM "EventMember" WHERE "eventId" = e.id AND "userId" = ${userId}) AS membership
+    FROM "Event" e WHERE id = ${id}`,
 )
 
 /** The event and the actor's membership in it. Null when the event does not exist or the actor may not see it. */
 export async function eventFor(actor: Actor, eventId: string, tx: Tx = db()): Promise<EventAccess | null> {
   const userId = actor.kind === "user" ? actor.id : ""
-  const row = await readEvent(tx, eventId, userId)
-  if (!row) return null
-  const membership = row.members[0] ?? null
-  if (!maySeeEvent(actor, membership)) return null
-  const { id, title, shortTitle, startsOn, endsOn, zone, draftRevision, kind } = row
-  const settings = eventSettings.parse(row.settings)
-  return { event: { id, title, shortTitle, startsOn, endsOn, zone, draftRevision, settings, kind }, membership }
+  const [row] = await readEvent(tx, eventId, userId)
+  if (!row || !maySeeEvent(actor, row.membership)) return null
+  const { membership, ...event } = row
+  return { event: { ...event, settings: eventSettings.parse(event.settings) }, membership }
 }
 
 /**

@@ -10,16 +10,18 @@ const readSettings = readOncePerPage(async (tx) =>
 
 const cached = new WeakMap<Tx, OfficeSettings>()
 
-/** Reads the settings once for the rest of a long transaction, which must not change them. */
-export async function cacheSettings(tx: Tx): Promise<void> {
-  cached.set(tx, await readSettings(tx))
-}
+/** Has this transaction read the settings again, because it has waited for their lock or written them. */
+export const forgetSettings = (tx: Tx): void => void cached.delete(tx)
 
 /**
- * The office's settings, with defaults for whatever is missing or invalid. They contain no personal data, so there is
- * no permission check.
+ * The office's settings, with defaults for whatever is missing or invalid. A transaction reads them once, so do not change the result.
+ * They contain no personal data, so there is no permission check.
  */
-export const officeSettingsOf = async (tx: Tx = db()): Promise<OfficeSettings> => cached.get(tx) ?? readSettings(tx)
+export async function officeSettingsOf(tx: Tx = db()): Promise<OfficeSettings> {
+  const settings = cached.get(tx) ?? (await readSettings(tx))
+  if (tx !== db()) cached.set(tx, settings)
+  return settings
+}
 
 /** Whether what is made now belongs to the whole office, unless its maker restricts it. */
 export const officeShares = async (tx: Tx = db()): Promise<boolean> => (await officeSettingsOf(tx)).sharing === "on"

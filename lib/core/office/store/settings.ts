@@ -6,7 +6,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayEditOffice } from "../policy"
-import { officeSettingsOf } from "../queries/settings"
+import { forgetSettings, officeSettingsOf } from "../queries/settings"
 import { chosenDays, enteredNotices } from "../rules/working-day"
 import type { OfficeSettings } from "../schema"
 import { type AreasOff, isAreaAvailable, OPTIONAL_AREAS, type OptionalArea } from "../schema/areas"
@@ -23,12 +23,14 @@ function eraseSince(before: OfficeSettings, { eraseMonths, zone }: OfficeSetting
 /** The settings for a change. Writers take turns, so that neither undoes what the other has entered. */
 export async function lockOfficeSettings(tx: Tx): Promise<OfficeSettings> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('office settings'))`
+  forgetSettings(tx)
   return officeSettingsOf(tx)
 }
 
 /** Writes the settings. The caller has checked the right, and writes the audit row. */
 export async function storeOfficeSettings(tx: Tx, settings: OfficeSettings): Promise<void> {
   await tx.officeSettings.upsert({ where: { id: "office" }, create: { id: "office", settings }, update: { settings } })
+  forgetSettings(tx)
 }
 
 const switchOffUnavailable = (off: AreasOff, profile: OfficeProfile): OptionalArea[] =>

@@ -29,11 +29,10 @@ export const rememberPlan = ({ id, snapshotStamp }: PlanKey, plan: PlanSnapshot)
  * The frozen plan of a version, read once per process (docs/design/publishing.md). It is shared: do not change it. Callers check
  * permissions. Throws UnreadableRecord.
  */
-export async function planAsPublished(tx: Tx, { id, snapshotStamp }: PlanKey): Promise<PlanSnapshot> {
-  const known = plans.get(`${id} ${snapshotStamp}`)
-  if (known) return known
-  const row = await tx.planVersion.findUniqueOrThrow({ where: { id }, select: { ...PLAN_KEY, snapshot: true } })
-  return rememberPlan(row, planFormat.open(row.snapshot))
+export async function planAsPublished(tx: Tx, key: PlanKey): Promise<PlanSnapshot> {
+  const [found] = await plansAsPublished(tx, [key])
+  if (!found) throw new Error(`There is no version ${key.id}.`)
+  return found[1]
 }
 
 /** The same for several versions, each with its plan. Those that are not cached are read together. */

@@ -17,6 +17,7 @@ import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { inviteByMail } from "@/lib/session/invitations/store/send"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { asRemoved } from "@/lib/session/itineraries/rules/calendar-entries"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
@@ -74,7 +75,7 @@ export async function hasHeard(tx: Tx, ids: string[]): Promise<boolean> {
 async function tellFormerHolder({ tx, event, now }: Writing, id: string, personId: string): Promise<void> {
   const plan = (await latestPublished(tx, event.id))?.snapshot
   const entries = (plan && itinerariesOf(plan, new Set([id])).get(id)) ?? []
-  await inviteByMail(tx, event, [[id, entries.map((entry) => ({ ...entry, cancelled: true, removed: true }))]], now)
+  await inviteByMail(tx, event, [[id, entries.map(asRemoved)]], now)
   // The cancellation must not lead to the page of the next holder.
   await tx.$executeRaw`
     UPDATE "OutboxMessage" SET payload = jsonb_set(payload - 'pageOf', '{text}', payload->'subject')

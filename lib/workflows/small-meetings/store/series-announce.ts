@@ -1,6 +1,5 @@
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { tellOnce } from "@/lib/core/notices/store/tell-once"
-import { cacheSettings } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -48,7 +47,6 @@ export const sendNotices = (
     const coming = small ? await loadComing(tx, small.event.id, now) : []
     if (!coming.some(({ id }) => id === meetingId)) return sendMeetingNotice(actor, { meetingId }, now)
     tellOnce(tx)
-    await cacheSettings(tx)
     const all: Announced[] = []
     for (const { id } of counted(actor.id, coming)) {
       const sent = await sendMeetingNotice(actor, { meetingId: id }, now)
@@ -80,7 +78,6 @@ export const approveNotices = (
     const ids = waiting.sort((a, b) => eventIds.indexOf(a.eventId) - eventIds.indexOf(b.eventId)).map(({ id }) => id)
     if (!ids.includes(versionId)) return approveMeetingNotice(actor, { versionId }, now)
     tellOnce(tx)
-    await cacheSettings(tx)
     const all: Announced[] = []
     for (const id of counted(actor.id, ids)) {
       const approved = await approveMeetingNotice(actor, { versionId: id }, now)

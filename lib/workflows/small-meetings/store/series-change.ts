@@ -1,7 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { tellOnce } from "@/lib/core/notices/store/tell-once"
-import { cacheSettings } from "@/lib/core/office/queries/settings"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -35,7 +34,6 @@ async function openSeries({ tx, actor }: Editing, meetingId: string): Promise<Ou
   await tx.$executeRaw`SELECT FROM "MeetingSeries" WHERE id = (SELECT "seriesId" FROM "SeriesDate" WHERE "eventId" = ${seen.event.id}) FOR NO KEY UPDATE`
   keepNoSteps(tx)
   tellOnce(tx)
-  await cacheSettings(tx)
   return openMeeting(tx, actor, meetingId)
 }
 

@@ -1,7 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { tellOnce } from "@/lib/core/notices/store/tell-once"
-import { cacheSettings } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { counted } from "@/lib/platform/progress"
@@ -37,7 +36,6 @@ export const holdDates = (actor: UserActor, input: HoldInput, now: Date): Promis
     const decided = withChoices(plan.value.dates, input.choices ?? [], clashAt, zone)
     if (!decided.ok) return decided
     tellOnce(tx)
-    await cacheSettings(tx)
     const first = await holdMeeting(actor, firstForm, now)
     if (!first.ok) return first
     const { id: seriesId } = await tx.meetingSeries.create({ data: { rule, isOpenEnded } })
