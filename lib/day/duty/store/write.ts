@@ -1,9 +1,8 @@
 import type { AuditRecord } from "@/lib/core/audit/store"
 import { writeAudits } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { withdrawAbout, withdrawRounds } from "@/lib/core/notices/store/withdraw"
-import { type Actor, actorId } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -15,12 +14,11 @@ import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
-import { differencesOf } from "@/lib/session/itineraries/rules/arrangements"
+import { withDifferencesTold } from "@/lib/session/itineraries/store/tell-differences"
 import type { EventWorker } from "@/lib/session/tasks/store/worker"
 import { workerIn } from "@/lib/session/tasks/store/worker"
 import { dutyFactsOf } from "../queries"
-import { shiftArrangements } from "../rules/arrangements"
+import { schedulePart } from "../queries/arrangements"
 import { withShifts } from "../rules/fit"
 import type { ShiftChange } from "../rules/propose"
 import { NEW_SHIFT } from "../rules/propose"
@@ -75,15 +73,8 @@ const audited = (shift?: Shift) =>
     ownerId: shift.holderId,
   }
 
-/**
- * Every change of who has which shift is written here, audited, and told to those who gain or lose one. A request to swap follows
- * a shift that is moved, and ends when one of the two changes hands. Refuses too_many_records.
- */
-export async function writeShifts(
-  open: OpenDuty,
-  action: string,
-  change: ShiftChange,
-): Promise<Outcome<{ shifts: number; toCall: string[] }>> {
+/** Returns the number of changed shifts. A request to swap follows a shift that is moved, and ends when one of the two changes hands. */
+async function storeShifts(open: OpenDuty, action: string, change: ShiftChange): Promise<Outcome<number>> {
   const { tx, event, facts, actor, now } = open
   const { drop = [] } = change
   const old = new Map(facts.shifts.map((shift) => [shift.id, shift]))
@@ -135,11 +126,15 @@ export async function writeShifts(
       after: audited(is),
     })),
   )
-  const before = changes.flatMap(({ was }) => was ?? [])
-  const after = changes.flatMap(({ is }) => is ?? [])
-  const differences = differencesOf(shiftArrangements(before, now), shiftArrangements(after, now))
-  const message = differenceMessage("duty", event.zone, differences)
-  const telling = { ...message, key: `duty:${newId()}`, to: [...differences.keys()], madeBy: [actorId(actor)] }
-  const { toCall } = await tellPeople(tx, event, telling, now)
-  return accept({ shifts: changes.length, toCall })
+  return accept(changes.length)
+}
+
+/** Every change of who has which shift is written here, audited, and told to those who gain or lose one. Refuses too_many_records. */
+export async function writeShifts(
+  open: OpenDuty,
+  action: string,
+  change: ShiftChange,
+): Promise<Outcome<{ shifts: number; toCall: string[] }>> {
+  const written = await withDifferencesTold(open, schedulePart, () => storeShifts(open, action, change))
+  return written.ok ? accept({ shifts: written.value.result, toCall: written.value.toCall }) : written
 }

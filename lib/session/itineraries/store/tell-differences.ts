@@ -30,7 +30,8 @@ export async function withDifferencesTold<T>(
   const before = plan || !part.isInFirstNotice ? await read(reading) : null
   const done = await work()
   if (!done.ok) return done
-  const differences = before && withComparisons(part, await differencesToTell(reading, before, await read(reading)))
+  const audience = part.isInFirstNotice ? reading : { ...reading, plan: undefined }
+  const differences = before && withComparisons(part, await differencesToTell(audience, before, await read(reading)))
   if (!differences?.size) return accept({ result: done.value, ids: [], toCall: [] })
   const { words, heard } = differenceMessage(noun, event.zone, differences)
   const ids = [...differences.keys()]

@@ -14,7 +14,7 @@ import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { uploadEvent } from "@/lib/workflows/event-file/store/import"
-import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { accepted, codeOf, published } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { recountRoster } from "@/tests/support/duty-year"
@@ -71,6 +71,18 @@ test("illness changes two shifts, ends a request for them, and is told to the tw
   expect(recountRoster(after)).toEqual({ gaps: 0, broken: 0, spread: 1 })
   expect(openSwaps(after, 0)).toEqual([])
   expect(await toldByMail()).toEqual([first.holderId, after.shifts.find(({ id }) => id === first.id)?.holderId].sort())
+})
+
+test("somebody whom the published plan does not list hears of their shift, because no first notice names it", async () => {
+  const session = await sessionOnDuty()
+  const { eventId, organiser, first } = session
+  await published(session)
+  const { id: personId } = await db().person.create({ data: { name: "陈新", email: "new@example.org" } })
+  const { id: holderId } = await db().participation.create({ data: { eventId, personId, category: "STAFF" } })
+  await db().outboxMessage.deleteMany()
+  const shift = { ...pick(first, ["role", "revision"]), eventId, shiftId: first.id, holderId, remove: false }
+  accepted(await saveShift(organiser, { ...shift, from: "2027-01-13T08:00", to: "2027-01-13T20:00" }, EVE))
+  expect(await toldByMail()).toEqual([first.holderId, holderId].sort())
 })
 
 test("a shift that nobody takes rings and stays; taking it needs the note and the incidents as they are", async () => {
