@@ -24,7 +24,7 @@ export const followUpTables = {
       ...office,
       unique: [["year", "number"]],
       internal: `year number sourceKind sourceId sourcePath answerPath linkPath handedOn knownOn state assignedOn acceptedOn firstDue due
-        extensions askedDue progressOn returned doneOn endedOn lookAgainOn ending closedById told createdAt changedAt revision`,
+        extensions askedDue progressOn returned doneOn endedOn lookAgainOn ending closedById remindedAt createdAt changedAt revision`,
     },
   ),
   FollowUpStep: localTable(

@@ -73,6 +73,7 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   "0153": {
     "HeardFact.value": `CASE WHEN value->'minorValues' = '["arrives"]' THEN value - 'minorValues' ELSE value END`,
   },
+  "0156": { "FollowUpItem.told": '"remindedAt"' },
 }
 
 /** Cells that a migration rewrites in a way that SQL cannot reverse. tests/store/releases/conference.test.ts checks what they become. */

@@ -50,7 +50,7 @@ const choices = z.object({
 export const stepKind = z.enum(STEP_KINDS)
 
 function itemOf(row: Prisma.FollowUpItemGetPayload<{ include: typeof ITEM }>): Item {
-  const { told, createdAt, changedAt, closedById, knownOn, askerName, ...item } = row
+  const { remindedAt, createdAt, changedAt, closedById, knownOn, askerName, ...item } = row
   return {
     ...item,
     ...choices.parse(item),

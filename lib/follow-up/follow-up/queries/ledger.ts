@@ -47,7 +47,7 @@ export async function ledgerOn(
   const then = { item, fromOn: { lte: cutOff }, OR: [{ untilOn: null }, { untilOn: { gt: cutOff } }] }
   const rows = await tx.followUpItem.findMany({
     where: item,
-    omit: { told: true, createdAt: true, changedAt: true },
+    omit: { remindedAt: true, createdAt: true, changedAt: true },
     orderBy: [{ year: "asc" }, { number: "asc" }],
   })
   const stored = await tx.$queryRaw<(Omit<Step, "kind"> & { itemId: string; kind: string })[]>`

@@ -42,7 +42,7 @@ export function remindersOf(
   item: WholeItem,
   lamp: Lamp | null,
   { doers, helpers, supervisor }: Audience,
-  toldAt: ToldAt,
+  remindedAt: ToldAt,
   now: Date,
 ): Reminder<"lamp" | "helping">[] {
   if (!isAtWork(item.state)) return []
@@ -57,7 +57,7 @@ export function remindersOf(
   const isLapse = lamp?.colour !== "blue"
   return chase<"lamp" | "helping">(
     { notes: [...helping, ...(isLapse ? [] : lit)], lapses: isLapse ? lit : [], superior: supervisor[0] ?? null },
-    toldAt,
+    remindedAt,
     now,
   )
 }

@@ -41,7 +41,7 @@ export const actorOf = (party: Party): Actor => (party.kind === "link" ? { kind:
 export const ITEM_STEPS: StepRules = {
   area: "follow-up",
   namedBy: ["follow_up"],
-  spared: { FollowUpItem: ["told"], FollowUpStep: ["announced"] },
+  spared: { FollowUpItem: ["remindedAt"], FollowUpStep: ["announced"] },
 }
 
 /** One change of the ledger: one transaction, and for a user one step of the office's history. */

@@ -17,7 +17,7 @@ export const reminders: ReminderSource = {
     const untold = await tx.followUpStep.groupBy({ by: ["itemId"], where: { announced: false } })
     const times = waiting.map(({ since }) => String(since.getTime()))
     const named = await tx.$queryRaw<{ itemId: string }[]>`
-      SELECT id AS "itemId" FROM "FollowUpItem", jsonb_path_query(told, '$.*') marked WHERE marked::text = ANY(${times})`
+      SELECT id AS "itemId" FROM "FollowUpItem", jsonb_path_query("remindedAt", '$.*') marked WHERE marked::text = ANY(${times})`
     const OR = [{ state: { in: [...AT_WORK] } }, { id: { in: [...untold, ...named].map(({ itemId }) => itemId) } }]
     const due = await findDueOfItems(await openBooks(tx, THE_PROGRAM, now), { OR }, waiting)
     const subject = { kind: "reminder", id: "follow-up", title: wordsFor(officeLocale(), "followUp")("word") }

@@ -136,8 +136,8 @@ export async function findDueOfItems(
   const fresh = new Set(
     (await tx.followUpStep.findMany({ where: unannounced, select: { id: true } })).map(({ id }) => id),
   )
-  const rows = await tx.followUpItem.findMany({ where, select: { id: true, told: true } })
-  const marksOf = new Map(rows.map((row) => [row.id, Object.entries(marks.parse(row.told ?? {}))]))
+  const rows = await tx.followUpItem.findMany({ where, select: { id: true, remindedAt: true } })
+  const marksOf = new Map(rows.map((row) => [row.id, Object.entries(marks.parse(row.remindedAt ?? {}))]))
   const audienceOf = await audiencesOf(books, items)
   const isIn = ({ personId, since, round }: WaitingReminder, item: WholeItem, [mark, at]: [string, number]): boolean =>
     at === since.getTime() && mark.endsWith(personId) && round.startsWith("suggestions") === (item.answerPath !== "")
@@ -166,12 +166,12 @@ export async function findDueOfItems(
       notices.push(...hearersOf(step, item, audience).map((to) => noticeAbout(item, to, news)))
     }
     const lamp = isQuiet ? null : lampOf(item, today, ownDays)
-    const toldAt = marksWithout(item, outdated)
-    const reminders = remindersOf(item, lamp, audience, toldAt, now)
-    if (reminders.length > 0 || Object.keys(toldAt).length !== marksOf.get(item.id)?.length)
-      changed.set(item.id, toldAt)
+    const remindedAt = marksWithout(item, outdated)
+    const reminders = remindersOf(item, lamp, audience, remindedAt, now)
+    if (reminders.length > 0 || Object.keys(remindedAt).length !== marksOf.get(item.id)?.length)
+      changed.set(item.id, remindedAt)
     for (const { to, why, mark } of reminders) {
-      toldAt[mark] = now.getTime()
+      remindedAt[mark] = now.getTime()
       const news = (words: Wording) =>
         why === "lamp" && lamp
           ? [...toldLamp(item, lamp, words), item.unit]
@@ -181,8 +181,8 @@ export async function findDueOfItems(
   }
   const mark = async (): Promise<void> => {
     await tx.followUpStep.updateMany({ where: { id: { in: [...fresh] } }, data: { announced: true } })
-    for (const [id, toldAt] of changed)
-      await tx.followUpItem.update({ where: { id }, data: { told: toldAt }, select: { id: true } })
+    for (const [id, remindedAt] of changed)
+      await tx.followUpItem.update({ where: { id }, data: { remindedAt }, select: { id: true } })
   }
   return fresh.size + changed.size + outdated.length > 0
     ? { outdated, mark, toPersons: messagesOf(today, notices) }

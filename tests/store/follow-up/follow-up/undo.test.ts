@@ -73,7 +73,7 @@ test("each change of the ledger is one step that goes back and forth, with its f
       () => open("误录", "03-06"),
       async () => deleteItem(supervisor, { itemId: await idOf("误录") }, on("03-06")),
     ],
-    () => notedRows(["told", "announced"]),
+    () => notedRows(["remindedAt", "announced"]),
   )
 })
 

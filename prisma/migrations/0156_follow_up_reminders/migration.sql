@@ -1,0 +1,1 @@
+ALTER TABLE "FollowUpItem" RENAME COLUMN "told" TO "remindedAt";
