@@ -1,7 +1,7 @@
 import { inParts } from "@/lib/core/people/store/in-parts"
 import { quotedNames } from "@/lib/platform/catalogue"
 import type { Tx } from "@/lib/platform/db"
-import { ANNOUNCEMENT_COLUMNS } from "@/lib/session/tasks/schema/announcement"
+import { MARK_COLUMNS } from "@/lib/session/tasks/schema/marks"
 import { evidenceInSeals, timeInId } from "./evidence"
 import type { History } from "./history"
 
@@ -9,7 +9,7 @@ import type { History } from "./history"
 const ALWAYS_RIGHT = [
   ...["_prisma_migrations", "ApiChange", "BackupRun", "RegisterEntry"],
   ...["HandMessage.due", "Task.startsAt", "Task.dueAt", "Task.assignedAt", "Task.acceptedAt"],
-  ...["LastReminder", "MadePaper", "TaskHelper", ...ANNOUNCEMENT_COLUMNS.map((name) => `Task.${name}`)],
+  ...["LastReminder", "MadePaper", ...MARK_COLUMNS.map((name) => `Task.${name}`)],
 ]
 /** Seals cover the entries' stored times, and their check codes are kept on paper. A message that is due must stay due. */
 const LEFT_ALONE = ["AuditEntry", "AuditSeal", "OutboxMessage.nextTryAt"]

@@ -1,11 +1,14 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
 import { ledgerTransaction, lockRooms } from "@/lib/core/holds/store/transaction"
 import { rewriteHolds } from "@/lib/core/meetings/store/holds"
 import { openMeetings } from "@/lib/core/meetings/store/open"
 import { accept, type Outcome, type Refusal } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
+import { watchTasks } from "@/lib/session/tasks/store/tell"
 import { OPERATOR } from "../account"
 import { repairColumns } from "./columns"
 import { loadEvidence } from "./detect"
@@ -77,8 +80,14 @@ export const repairTimes = (now: Date): Promise<Outcome<Repaired>> =>
     if (evidence.every(({ offset }) => offset === 0)) return accept({ rows: 0, notified: [] })
     const history = await readHistory(tx, evidence)
     const events = []
-    for (const { id, title } of await tx.event.findMany({ where: { meetings: { some: {} } }, orderBy: { id: "asc" } }))
-      events.push({ id, title, corrections: await findCorrections(tx, id, history, now) })
+    for (const { id, title, archivedAt, endsOn, zone } of await tx.event.findMany({
+      where: { meetings: { some: {} } },
+      orderBy: { id: "asc" },
+    })) {
+      const access = !archivedAt && endsOn >= dayOf(now, zone) && (await eventFor(OPERATOR, id, tx))
+      const tasks = access ? await watchTasks({ tx, actor: OPERATOR, event: access.event, now }) : null
+      events.push({ id, title, tasks, corrections: await findCorrections(tx, id, history, now) })
+    }
     await tx.occupancy.deleteMany({ where: { cause: "MEETING" } })
     // Undoing an earlier step would bring its shifted values back.
     await tx.step.deleteMany()
@@ -93,9 +102,10 @@ export const repairTimes = (now: Date): Promise<Outcome<Repaired>> =>
       (await tx.room.findMany({ select: { id: true } })).map(({ id }) => id),
     )
     const notified = []
-    for (const { id, title, corrections } of events) {
+    for (const { id, title, tasks, corrections } of events) {
       const people = await repairEvent(tx, id, corrections, now)
       if (!people.ok) return people
+      await tasks?.tell()
       if (people.value > 0) notified.push({ title, people: people.value })
     }
     const subject = { kind: "audit", id: "audit", title: "" }

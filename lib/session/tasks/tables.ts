@@ -6,7 +6,6 @@ import {
   cascading,
   choice,
   code,
-  day,
   flag,
   id,
   inEvent,
@@ -24,7 +23,6 @@ import {
 } from "@/lib/kernel/tables/columns"
 import { localTable, planTable, recordTable } from "@/lib/kernel/tables/table"
 import { taskRecord, typedDue } from "./schema"
-import { announcement } from "./schema/announcement"
 
 const task = taskRecord.shape
 const sentAt = thisTimeOnly(moment)
@@ -62,22 +60,14 @@ export const taskTables = {
       doneAt: thisTimeOnly(instantOf(task.doneAt)),
       doneBy: thisTimeOnly(personal()),
       needsAccepting: code(z.boolean().default(true)),
-      announcedToId: formerly("Participation"),
-      announcedAssignedAt: sentAt,
-      announcedAt: sentAt,
-      announcedStartsAt: sentAt,
-      announcedDueAt: sentAt,
-      announcedCalledOff: thisTimeOnly(flag),
-      announcedMeetingId: formerly("Meeting"),
-      announcedMeetingStart: sentAt,
-      announcedRoomId: formerly("Room"),
-      announcedFirstDay: thisTimeOnly(day(announcement.shape.announcedFirstDay)),
+      sentAt,
       dueSoonRemindedAt: sentAt,
       unacceptedRemindedAt: sentAt,
       overdueRemindedAt: sentAt,
-      escalatedToId: formerly("Participation"),
       unacceptedEscalatedAt: sentAt,
       overdueEscalatedAt: sentAt,
+      doneForStart: sentAt,
+      doneForRoomId: formerly("Room"),
       formerRoomId: formerly("Room"),
       formerDoneAt: sentAt,
       movedAfterFinishAt: sentAt,
@@ -95,7 +85,7 @@ export const taskTables = {
     },
   ),
   TaskHelper: planTable(
-    { taskId: of("Task"), participationId: of("Participation"), announcedAt: sentAt },
+    { taskId: of("Task"), participationId: of("Participation") },
     { key: ["taskId", "participationId"] },
   ),
   TaskFile: recordTable({ id, taskId: of("Task"), name: prose(named), bytes: code(binary) }, { internal: "sender" }),

@@ -7,7 +7,7 @@ import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { ANNOUNCEMENT_COLUMNS } from "@/lib/session/tasks/schema/announcement"
+import { MARK_COLUMNS } from "@/lib/session/tasks/schema/marks"
 import { veteranOf } from "../queries/roll"
 import { type RoundPageData, roundPageData } from "../queries/round"
 import { isAway } from "../rules/way"
@@ -50,8 +50,7 @@ export const VETERAN_STEPS: StepRules = {
   spared: {
     RoundStop: ["asked"],
     RoundTeam: ["printed"],
-    Task: ANNOUNCEMENT_COLUMNS,
-    TaskHelper: ["announcedAt"],
+    Task: MARK_COLUMNS,
     Participation: ["category"],
   },
 }

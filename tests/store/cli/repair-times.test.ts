@@ -52,7 +52,7 @@ afterAll(async () => {
 })
 
 /** Worked out from shifted times, and kept as people saw them. */
-const DERIVED = ["Task.dueAt", "Task.announcedDueAt", "Task.announcedMeetingStart", "HandMessage.due"]
+const DERIVED = ["Task.dueAt", "Task.doneForStart", "HandMessage.due"]
 
 /** The times in 2027 of every column, which are those that were typed or follow from them. */
 async function typedTimes() {

@@ -239,7 +239,9 @@ async function lostByImport(file: string): Promise<string[]> {
     return rows.flatMap((row) => nearest(row) ?? [])
   })
   // The import counts as a change of the draft. Marks become columns, which tests/store/session/tasks/upgrade.test.ts compares.
-  return lost.filter((change) => !/^(?:Event\.draftRevision|Task\.told) /.test(change))
+  return lost.filter(
+    (change) => !/^(?:Event\.draftRevision|Task\.(?:told|escalatedToId)|Task(?:Helper)?\.announced\w+) /.test(change),
+  )
 }
 
 const DEMO_FILES = ["assembly-event.json", "assembly-call.json", "assembly-retreat.json"]

@@ -221,7 +221,7 @@ test("a reported stop and a closed round stay as they are, none closes while som
   accepted(await arrange("周桂芳", ""))
   const wish = { wishId: "told", personId: await idOf("周桂芳"), roundId: "", ownerIds: [leaderId], dueDay: DAY }
   const wished = await stepOf(saveWish(keeper, { ...wish, text: "送报" }, NOW))
-  await db().task.updateMany({ data: { announcedAt: NOW } })
+  await db().task.updateMany({ data: { sentAt: NOW } })
   accepted(await turnStep(keeper, wished))
 })
 

@@ -20,6 +20,12 @@ export const BREAKS: Readonly<Record<string, readonly Break[]>> = {
   "/change/check": [{ in: "commands.json", differences: ["methods of /events/[]/change/check: GET"] }],
   "`Itinerary`": [{ in: "commands.json", differences: [/^format of event\.json: (?:tables\.Itinerary|version=1$)/] }],
   "`told`": [{ in: "commands.json", differences: [/^format of \w+\.json: tables\.Task\[\]\.told\??$/] }],
+  "`announced…`": [
+    {
+      in: "commands.json",
+      differences: [/^format of \w+\.json: tables\.Task(?:Helper)?\[\]\.(?:announced\w+|escalatedToId)\??$/],
+    },
+  ],
   "`alternatives`": [
     {
       in: "conflicts clashes.csv --rooms rooms.csv --roster roster.csv --json",

@@ -73,6 +73,17 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
   "0153": {
     "HeardFact.value": `CASE WHEN value->'minorValues' = '["arrives"]' THEN value - 'minorValues' ELSE value END`,
   },
+  // What a task's people had heard is no longer copied. tests/store/session/tasks/upgrade.test.ts checks what is still told.
+  "0155": {
+    "Task.announcedAt": '"sentAt"',
+    "Task.escalatedToId": null,
+    "TaskHelper.announcedAt": null,
+    ...Object.fromEntries(
+      ["ToId", "AssignedAt", "StartsAt", "DueAt", "CalledOff", "MeetingId", "MeetingStart", "RoomId", "FirstDay"].map(
+        (name) => [`Task.announced${name}`, null],
+      ),
+    ),
+  },
   "0156": { "FollowUpItem.told": '"remindedAt"' },
 }
 

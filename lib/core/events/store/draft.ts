@@ -3,7 +3,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { mayEditArea, mayRunEvent } from "../policy"
 import { type EventAccess, eventFor } from "../queries/access"
-import type { Area } from "../schema"
+import type { Area, EventHead } from "../schema"
 import { type ClosedRefusal, keepClosed } from "./keep-closed"
 
 export type DraftRefusal =
@@ -32,6 +32,12 @@ export async function lockDraft(
   return locked[0]?.archivedAt ? refuse({ code: "event_archived" }) : accept(access)
 }
 
+const watchers = new WeakMap<Tx, (event: EventHead) => Promise<void>>()
+
+/** `watch` runs whenever this transaction opens a draft in a way that lets it change the meetings or the event's days. */
+export const beforeRescheduling = (tx: Tx, watch: (event: EventHead) => Promise<void>): void =>
+  void watchers.set(tx, watch)
+
 /** Opens the draft of an event for a change: lockDraft, `keepClosed`, and a new revision. Every write to the plan starts here. */
 export async function openDraft(
   tx: Tx,
@@ -41,6 +47,7 @@ export async function openDraft(
 ): Promise<Outcome<EventAccess, DraftRefusal>> {
   const locked = await lockDraft(tx, actor, eventId, area)
   if (!locked.ok) return locked
+  if (area === "meetings" || area === "run") await watchers.get(tx)?.(locked.value.event)
   await keepClosed(tx, eventId)
   await raiseDraft(tx, eventId)
   return locked

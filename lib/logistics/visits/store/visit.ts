@@ -11,6 +11,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { watchTasks } from "@/lib/session/tasks/store/tell"
 import { HELPER_ROLES, mayCreateVisits } from "../policy"
 import type { VisitKind } from "../schema"
 import type {
@@ -71,6 +72,7 @@ export const updateVisit = (actor: UserActor, input: z.output<typeof updateVisit
     // A title that was made of the unit's name follows it.
     const columns = eventColumns(visit.kind, { ...input, title: input.title === usual ? "" : input.title })
     if (!columns.ok) return columns
+    const tasks = await watchTasks(open)
     await tx.event.update({ where: { id: eventId }, data: columns.value })
     await tx.visit.update({
       where: { eventId },
@@ -78,6 +80,7 @@ export const updateVisit = (actor: UserActor, input: z.output<typeof updateVisit
     })
     const followed = await followDays(open, columns.value, input.shift)
     if (!followed.ok) return followed
+    await tasks.tell()
     const { title, shortTitle, startsOn, endsOn } = event
     await audit("visit.update", {
       before: { title, shortTitle, startsOn, endsOn, unit: visit.unit, visitPurpose: visit.purpose },

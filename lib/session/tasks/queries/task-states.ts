@@ -6,43 +6,42 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
 import type { SchedulePart } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { presentAnnouncement, type TaskState } from "../rules/announced"
+import type { TaskState } from "../rules/announced"
 import { type Occasion, publishedDeadlines, publishedOccasion } from "../rules/as-published"
 import { taskNews } from "../rules/news"
 import { keyOfOccasion } from "../rules/occasion"
 import { hasLapsed, isCalledOff, movedTimes } from "../rules/task"
-import { ANNOUNCEMENT_COLUMNS, announcement } from "../schema/announcement"
+import { MARK_COLUMNS, taskMarks } from "../schema/marks"
 import { loadCardLists } from "./card-list"
 import { wordCardList } from "./card-news"
 import { loadIdleTasks } from "./idle"
 import { taskRecords } from "./tasks"
 
 type Place = { venueName: string; name: string } | null
-type Row = Pick<TaskState, "id" | "ownerName" | "helperNames" | "announcedHelperIds"> &
+type Row = Pick<TaskState, "id" | "ownerName" | "helperNames"> &
   Omit<Occasion, "room"> & {
-    announced: unknown
+    marks: unknown
     oneOff: boolean
     place: Place
-    announcedPlace: Place
+    doneForPlace: Place
     /** Whether a notice has gone out for the meeting, or for the plan. */
     hasNotice: boolean
     /** Whether the event has a published version that the draft has left behind. */
     isAhead: boolean
   }
 
-const ANNOUNCED = Prisma.raw(ANNOUNCEMENT_COLUMNS.map((name) => `'${name}', task."${name}"`).join(", "))
+const MARKS = Prisma.raw(MARK_COLUMNS.map((name) => `'${name}', task."${name}"`).join(", "))
 const placeOf = (roomId: Prisma.Sql): Prisma.Sql => Prisma.sql`
   SELECT jsonb_build_object('venueName', venue.name, 'name', room.name)
   FROM "Room" room JOIN "Venue" venue ON venue.id = room."venueId" WHERE room.id = ${roomId}`
 
 const loadRows = (tx: Tx, eventId: string, ids: readonly string[]): Promise<Row[]> => tx.$queryRaw`
-  SELECT task.id, json_build_object(${ANNOUNCED}) AS announced, task."oneOff", coalesce(person.name, '') AS "ownerName",
-    ARRAY(SELECT "participationId" FROM "TaskHelper" WHERE "taskId" = task.id AND "announcedAt" IS NOT NULL) AS "announcedHelperIds",
+  SELECT task.id, json_build_object(${MARKS}) AS marks, task."oneOff", coalesce(person.name, '') AS "ownerName",
     ARRAY(SELECT helper.name FROM "TaskHelper" JOIN "Participation" own ON own.id = "participationId"
       JOIN "Person" helper ON helper.id = own."personId" WHERE "taskId" = task.id ORDER BY own.id) AS "helperNames",
     m.id AS "meetingId", m.title, m."cancelledAt" IS NOT NULL AS cancelled, m."startsAt" AS start, m."roomId",
     e."startsOn" AS "firstDay",
-    (${placeOf(Prisma.sql`m."roomId"`)}) AS place, (${placeOf(Prisma.sql`task."announcedRoomId"`)}) AS "announcedPlace",
+    (${placeOf(Prisma.sql`m."roomId"`)}) AS place, (${placeOf(Prisma.sql`task."doneForRoomId"`)}) AS "doneForPlace",
     task.kind = 'NOTICE' AND EXISTS (
       SELECT FROM "Notice" WHERE "eventId" = e.id AND ("meetingId" = m.id OR "versionId" IS NOT NULL)) AS "hasNotice",
     coalesce((SELECT v."draftRevision" FROM "PlanVersion" v WHERE v."eventId" = ${eventId} AND v.status = 'PUBLISHED'
@@ -92,9 +91,8 @@ export async function loadTaskStates(
       ...task,
       ...movedTimes(task, deadlines?.get(task.id) ?? task.dueAt),
       ...(cards && wordCardList(cards)),
-      announced: presentAnnouncement(task, announcement.parse(row.announced)),
-      announcedRoom: row.announcedPlace ? roomTitle(row.announcedPlace) : "",
-      announcedHelperIds: row.announcedHelperIds,
+      marks: taskMarks.parse(row.marks),
+      doneForRoom: row.doneForPlace ? roomTitle(row.doneForPlace) : "",
       isNoticeOut: row.hasNotice && (plan?.meetings.some(({ id }) => id === row.meetingId) ?? true),
       ownerName: row.ownerName,
       helperNames: row.helperNames,
@@ -125,6 +123,7 @@ export async function loadTaskStatesAt(
   return new Map(Array.from(states, ([id, task]) => [id, { ...task, isIdle: moot.has(id) || deferred.has(id) }]))
 }
 
+/** A task's line says why it is sent: handed over or called off, reopened by a move, or a reminder. No two values show that. */
 export const schedulePart: SchedulePart = {
   noun: "tasks",
   async compare({ tx, event, now }, heard) {

@@ -6,8 +6,7 @@ import { db, type Tx } from "@/lib/platform/db"
 const UNANNOUNCED = Prisma.sql`
   FROM "Task" task JOIN "Participation" place ON place.id = task."ownerId"
   JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = task."eventId"
-  WHERE e."archivedAt" IS NULL AND task.status = 'OPEN'
-    AND (task."announcedAt" IS NULL OR task."announcedToId" <> place.id)
+  WHERE e."archivedAt" IS NULL AND task.status = 'OPEN' AND task."sentAt" IS NULL
     AND NOT EXISTS (SELECT FROM "Meeting" WHERE id = task."meetingId" AND "cancelledAt" IS NOT NULL)
     AND (task.stage = 'after' OR NOT EXISTS (SELECT FROM "MeetingState" WHERE "meetingId" = task."meetingId" AND phase = 'closed'))`
 

@@ -1,8 +1,8 @@
 import type { Worded } from "@/lib/kernel/worded"
 import type { TaskDto, TaskRecord } from "../schema"
-import { type Announcement, NOTHING_ANNOUNCED } from "../schema/announcement"
+import { NO_MARKS, type TaskMarks } from "../schema/marks"
 import { isOverdue } from "./key-tasks"
-import { announcedOccasion, occasionColumns } from "./occasion"
+import { keyOfOccasion, parseOccasion } from "./occasion"
 
 /** A task as it is announced. `label`: its title and what it is for. */
 export type TaskState = TaskRecord & {
@@ -31,77 +31,55 @@ export type TaskState = TaskRecord & {
   readonly cardWords?: Readonly<Record<"first" | "update", Worded>>
   /** True if none of its card moves is published, so nobody hears of it yet. */
   readonly awaitsVersion?: boolean
-  readonly announced: Announcement
-  /** The name of the room that was announced. */
-  readonly announcedRoom: string
-  readonly announcedHelperIds: readonly string[]
+  readonly marks: TaskMarks
+  /** The name of the room `doneForRoomId`. */
+  readonly doneForRoom: string
 }
 
 /** A task with the published start and room of its meeting. */
 export type PublishedTask = TaskDto & Pick<TaskState, "meetingStart" | "room">
 
-/** The part of a stored announcement that applies to the task's present owner, assignment and leading official. */
-export function presentAnnouncement(task: TaskRecord, stored: Announcement): Announcement {
-  if (stored.announcedToId !== task.ownerId) return NOTHING_ANNOUNCED
-  const isGivenAnew = stored.announcedAssignedAt !== task.assignedAt
-  const isEscalated = !isGivenAnew && stored.escalatedToId === task.leaderId
-  return {
-    ...stored,
-    ...(isGivenAnew && {
-      announcedAt: null,
-      dueSoonRemindedAt: null,
-      unacceptedRemindedAt: null,
-      overdueRemindedAt: null,
-    }),
-    ...(!isEscalated && { unacceptedEscalatedAt: null, overdueEscalatedAt: null }),
-  }
-}
-
-/** Stands in the place of the deadline of a task that is called off. */
-export const OFF = "off"
-export const presentDeadline = ({ calledOff, dueAt }: TaskState): string => (calledOff ? OFF : `${dueAt}`)
-
-/** The deadline that was last announced to the owner, as `presentDeadline` writes it. "": the task was never announced. */
-export function announcedDeadline({ announced }: TaskState): string {
-  if (!announced.announcedAt) return ""
-  return announced.announcedCalledOff ? OFF : `${announced.announcedDueAt}`
-}
-
-/** Whether the task's times, occasion and helpers are those that were last announced. */
-export const isUpToDate = (task: TaskState): boolean =>
-  announcedDeadline(task) === presentDeadline(task) &&
-  task.announced.announcedStartsAt === task.startsAt &&
-  announcedOccasion(task.announced) === task.occasion &&
-  task.announcedHelperIds.length === task.helperIds.length
-
 /** Whether the owner may count on having this task. */
-export const isAnnounced = (task: TaskState): boolean => task.status === "ACCEPTED" || announcedDeadline(task) !== ""
+export const isAnnounced = ({ ownerId, status, marks }: TaskState): boolean =>
+  ownerId !== null && (status === "ACCEPTED" || marks.sentAt !== null)
 
-/** The task once it has been announced as it stands. A new deadline has its own reminders, unless it has passed already. */
-export function asAnnounced(task: TaskState, now: Date): TaskState {
-  if (!task.ownerId) return { ...task, announced: NOTHING_ANNOUNCED, announcedHelperIds: [] }
-  const hasNewTime = task.announced.announcedDueAt !== task.dueAt && !isOverdue(task, now)
-  const announced: Announcement = {
-    ...task.announced,
-    ...(hasNewTime && { dueSoonRemindedAt: null, overdueRemindedAt: null, overdueEscalatedAt: null }),
-    ...occasionColumns(task.occasion),
-    announcedToId: task.ownerId,
-    announcedAssignedAt: task.assignedAt,
-    announcedAt: now.toISOString(),
-    announcedStartsAt: task.startsAt,
-    announcedDueAt: task.dueAt,
-    announcedCalledOff: task.calledOff,
-    escalatedToId: task.leaderId,
+/** The marks of a task that `was` otherwise. A task that is given anew is sent anew, and a new leading official hears of its lapses. */
+export function marksAfter(was: TaskState, is: TaskState): TaskMarks {
+  if (was.ownerId !== is.ownerId) return NO_MARKS
+  // Nobody hears of the new deadline of a task that is over, unless it is reopened.
+  const isGivenAnew = was.assignedAt !== is.assignedAt || (is.isOver && was.dueAt !== is.dueAt)
+  return {
+    ...is.marks,
+    ...(isGivenAnew && { sentAt: null, dueSoonRemindedAt: null, unacceptedRemindedAt: null, overdueRemindedAt: null }),
+    ...((isGivenAnew || was.leaderId !== is.leaderId) && { unacceptedEscalatedAt: null, overdueEscalatedAt: null }),
+    ...(was.meetingId !== is.meetingId && { doneForStart: null, doneForRoomId: null }),
   }
-  return { ...task, announced, announcedHelperIds: task.helperIds }
 }
 
-/** The announcement of a task that is finished for its meeting as it now stands. */
-export const finishedAnnouncement = (task: TaskState): Announcement => ({
-  ...task.announced,
-  ...occasionColumns(task.occasion),
-  announcedToId: task.ownerId,
+/** The task once it has been sent as it stands. A deadline that `was` another has its own reminders, unless it has passed already. */
+export function asSent(task: TaskState, now: Date, was: TaskState = task): TaskState {
+  if (!task.ownerId) return task
+  const hasNewTime = was.dueAt !== task.dueAt && !isOverdue(task, now)
+  const marks = {
+    ...task.marks,
+    ...(hasNewTime && { dueSoonRemindedAt: null, overdueRemindedAt: null, overdueEscalatedAt: null }),
+    sentAt: task.marks.sentAt ?? now.toISOString(),
+  }
+  return { ...task, marks }
+}
+
+/** The marks of a task that is finished for its meeting as it now stands. */
+export const finishedMarks = ({ marks, meetingStart, occasion }: TaskState): TaskMarks => ({
+  ...marks,
+  doneForStart: meetingStart?.toISOString() ?? null,
+  doneForRoomId: parseOccasion(occasion).roomId,
   formerRoomId: null,
   formerDoneAt: null,
   movedAfterFinishAt: null,
 })
+
+/** The occasion for which a finished task's work stands. "" if that had no time and no room. */
+export function finishedOccasion({ occasion, marks: { doneForStart, doneForRoomId: roomId } }: TaskState): string {
+  const start = doneForStart ? new Date(doneForStart) : null
+  return start || roomId ? keyOfOccasion({ ...parseOccasion(occasion), start, roomId, firstDay: null }) : ""
+}

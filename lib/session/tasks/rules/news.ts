@@ -5,11 +5,15 @@ import { toMinutes } from "@/lib/kernel/interval"
 import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
 import { instantOf } from "@/lib/kernel/zoned"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
-import { announcedDeadline, isAnnounced, OFF, presentDeadline, type TaskState } from "./announced"
-import { announcedOccasion, compareOccasions, parseOccasion } from "./occasion"
+import { finishedOccasion, isAnnounced, type TaskState } from "./announced"
+import { compareOccasions, firstDayOf, parseOccasion } from "./occasion"
 import { remindersOf, type TaskReminder } from "./reminders"
 
-type TaskEvent = Pick<EventHead, "startsOn" | "zone">
+type TaskEvent = Pick<EventHead, "zone">
+
+/** Stands in the place of the deadline of a task that is called off. */
+const OFF = "off"
+const presentDeadline = ({ calledOff, dueAt }: TaskState): string => (calledOff ? OFF : `${dueAt}`)
 
 const texts = z.object({ list: z.array(z.string()) }).default({ list: [] })
 
@@ -32,26 +36,27 @@ type HeardTask = z.output<typeof heardValues>
 /** Changes with the owner and with the helpers. */
 const teamKey = ({ ownerId, helperIds }: TaskState): string => [ownerId, ...helperIds.toSorted()].join(" ")
 
-/** What had been announced to somebody of a task, before it became `next`. An owner who has accepted it always hears of its end. */
+/** What somebody knew of a task, before it became `next`. An owner who has accepted it always hears of its end. */
 export function heardOfTask(task: TaskState, next: TaskState | undefined, readerId: string): Arrangement {
-  const { announced } = task
+  const { marks } = task
+  const isFinished = task.status === "DONE"
   const isOwner = task.ownerId === readerId
   const ends = next?.ownerId !== readerId || next.calledOff
-  const known = announcedDeadline(task) || (ends && isAnnounced(task) ? `${task.dueAt}` : "")
+  const ifUnsent = isOwner && ends && isAnnounced(task) ? `${task.dueAt}` : ""
   const reminders = isOwner
-    ? [announced.dueSoonRemindedAt, announced.unacceptedRemindedAt, announced.overdueRemindedAt]
-    : [announced.unacceptedEscalatedAt, announced.overdueEscalatedAt]
+    ? [marks.dueSoonRemindedAt, marks.unacceptedRemindedAt, marks.overdueRemindedAt]
+    : [marks.unacceptedEscalatedAt, marks.overdueEscalatedAt]
   const values = {
     task: task.label,
-    deadline: isOwner || task.announcedHelperIds.includes(readerId) ? known : "",
-    startsAt: announced.announcedStartsAt ?? "",
+    deadline: marks.sentAt && isDoneBy(task, readerId) ? presentDeadline(task) : ifUnsent,
+    startsAt: task.startsAt ?? "",
     role: isOwner ? "owner" : "helper",
     team: teamKey(task),
-    occasion: announcedOccasion(announced),
-    room: task.announcedRoom,
+    occasion: isFinished ? finishedOccasion(task) : marks.sentAt ? task.occasion : "",
+    room: isFinished ? task.doneForRoom : task.room,
     ...(task.cardsKey && { cardsKey: task.cardsKey }),
     reminders: { list: reminders.filter((at) => at !== null) },
-    formerRoomId: announced.formerRoomId ?? "",
+    formerRoomId: marks.formerRoomId ?? "",
   }
   return { key: task.id, at: 0, sentence: { key: "mail.task", values } }
 }
@@ -61,7 +66,7 @@ const storedHeard = z.object({ sentence: z.object({ values: heardValues }) })
 /** True if another deadline was announced to the owner before. `heard`: the stored results of `heardOfTask`. */
 export function hasNewDeadline(task: TaskState, heard: readonly unknown[]): boolean {
   const earlier = heard.map((value) => storedHeard.safeParse(value).data?.sentence.values.deadline ?? "")
-  return [...earlier, announcedDeadline(task)].some((deadline) => !["", OFF, `${task.dueAt}`].includes(deadline))
+  return earlier.some((deadline) => !["", OFF, `${task.dueAt}`].includes(deadline))
 }
 
 /** Helpers have nothing to do until the task has an owner. */
@@ -69,17 +74,17 @@ const isDoneBy = ({ ownerId, helperIds }: TaskState, id: string): boolean =>
   ownerId === id || (ownerId !== null && helperIds.includes(id))
 
 function isRaisedSince(heard: HeardTask, task: TaskState, { column }: TaskReminder): boolean {
-  const at = task.announced[column]
+  const at = task.marks[column]
   return at !== null && !heard.reminders.list.includes(at)
 }
 
-const isReopenedSince = (heard: HeardTask, { announced: { formerRoomId } }: TaskState): boolean =>
+const isReopenedSince = (heard: HeardTask, { marks: { formerRoomId } }: TaskState): boolean =>
   formerRoomId !== null && formerRoomId !== heard.formerRoomId
 
 /** Somebody may have finished a task whose first message is still waiting, and so have heard of no occasion. */
 function changeSinceFinish({ occasion }: HeardTask, own: TaskState | undefined, { zone }: TaskEvent): string[] {
   if (!own?.followsMeeting) return []
-  const hasMoved = occasion === "" ? own.announced.movedAfterFinishAt : compareOccasions(occasion, own.occasion, zone)
+  const hasMoved = occasion === "" ? own.marks.movedAfterFinishAt : compareOccasions(occasion, own.occasion, zone)
   return hasMoved ? ["meetingMoved", "finished"] : []
 }
 
@@ -94,7 +99,7 @@ function changeSince(heard: HeardTask, own: TaskState | undefined, isOwner: bool
   const reasons = deadline === presentDeadline(own) && heard.startsAt === (own.startsAt ?? "") ? [] : ["moved"]
   const hasMoved = occasion !== own.occasion && occasion.split(" ")[0] === own.occasion.split(" ")[0]
   if (!hasMoved) return reasons
-  if (occasion.startsWith("event ")) return ["eventMoved", ...reasons]
+  if (firstDayOf(occasion)) return ["eventMoved", ...reasons]
   // A notice that has gone out is open work only while its deadline lies ahead.
   return own.isNoticeOut && !(own.dueAt && new Date(own.dueAt) > now) ? [] : ["meetingMoved"]
 }
@@ -164,7 +169,8 @@ export function taskNews(
     ? changeSinceFinish(heard, own, event)
     : [...withTeamChange(changeSince(heard, own, isOwner, now), heard, own), ...reminders.map(({ why }) => why)]
   if (reasons.length === 0) return []
-  const firstDay = reasons[0] === "eventMoved" ? instantOf(event.startsOn, "12:00", event.zone) : null
+  const newDay = task && reasons[0] === "eventMoved" && firstDayOf(task.occasion)
+  const firstDay = newDay ? instantOf(newDay, "12:00", event.zone) : null
   const isLost = reasons[0] === "lost" || reasons[0] === "calledOff"
   const isMove = reasons[0] === "meetingMoved"
   const deadline = task?.dueAt && !isLost && !isFinished ? new Date(task.dueAt) : null

@@ -1,10 +1,5 @@
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
-import type { Announcement } from "../schema/announcement"
 
-type OccasionColumns = Pick<
-  Announcement,
-  "announcedMeetingId" | "announcedMeetingStart" | "announcedRoomId" | "announcedFirstDay"
->
 type Parts = { meetingId: string | null; start: Date | null; roomId: string | null; firstDay: string | null }
 
 const OF_EVENT = "event "
@@ -15,28 +10,13 @@ export function keyOfOccasion({ meetingId, start, roomId, firstDay }: Parts): st
   return [meetingId, start && Math.round(start.getTime() / 1000), roomId].filter((part) => part !== null).join(" ")
 }
 
-export const announcedOccasion = (announced: OccasionColumns): string =>
-  keyOfOccasion({
-    meetingId: announced.announcedMeetingId,
-    start: announced.announcedMeetingStart ? new Date(announced.announcedMeetingStart) : null,
-    roomId: announced.announcedRoomId,
-    firstDay: announced.announcedFirstDay,
-  })
-
-export function occasionColumns(occasion: string): OccasionColumns {
-  const isOfEvent = occasion.startsWith(OF_EVENT)
-  const { meetingId, start, roomId } = parseOccasion(isOfEvent ? "" : occasion)
-  return {
-    announcedMeetingId: meetingId || null,
-    announcedMeetingStart: start?.toJSON() ?? null,
-    announcedRoomId: roomId,
-    announcedFirstDay: isOfEvent ? occasion.slice(OF_EVENT.length) : null,
-  }
-}
+/** The first day of the event, for a task that is for no meeting. */
+export const firstDayOf = (occasion: string): string | null =>
+  occasion.startsWith(OF_EVENT) ? occasion.slice(OF_EVENT.length) : null
 
 /** Splits the `occasion` of a task's meeting, which leaves out a missing start or room. */
 export function parseOccasion(occasion: string): { meetingId: string; start: Date | null; roomId: string | null } {
-  const [meetingId = "", ...rest] = occasion.split(" ")
+  const [meetingId = "", ...rest] = firstDayOf(occasion) ? [] : occasion.split(" ")
   const seconds = rest.find((part) => /^\d+$/.test(part))
   const start = seconds ? new Date(Number(seconds) * 1000) : null
   return { meetingId, start, roomId: rest.find((part) => part !== seconds) ?? null }

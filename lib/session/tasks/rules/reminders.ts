@@ -2,7 +2,7 @@ import { quietMinutesLeft } from "@/lib/core/events/rules/quiet"
 import type { EventHead } from "@/lib/core/events/schema"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, midnightOf, type Zone } from "@/lib/kernel/zoned"
-import { asAnnounced, isAnnounced, isUpToDate, type TaskState } from "./announced"
+import { asSent, isAnnounced, type TaskState } from "./announced"
 import { isTimeToEscalate } from "./chase"
 import { isOverdue } from "./key-tasks"
 import { isUnaccepted } from "./task"
@@ -20,7 +20,7 @@ const PRESSING = 2 * 3_600_000
 
 /** What is true now and worth a reminder, the most pressing last. The owner hears of a lapse before the leading official does. */
 export function remindersOf(task: TaskState, zone: Zone, now: Date): TaskReminder[] {
-  const { ownerId, leaderId, announced } = task
+  const { ownerId, leaderId, marks } = task
   if (!ownerId || task.isOver || task.calledOff || task.isNoticeOut || task.isIdle) return []
   const begin = new Date(task.startsAt ?? task.dueAt ?? Number.NaN)
   const isSoon = begin >= now && dayOf(begin, zone) <= dayAfter(dayOf(now, zone), 1)
@@ -31,13 +31,13 @@ export function remindersOf(task: TaskState, zone: Zone, now: Date): TaskReminde
   )
   if (!leaderId || leaderId === ownerId) return own
   const upwards = lapses
-    .filter((why) => isTimeToEscalate(Date.parse(announced[`${why}RemindedAt`] ?? ""), now))
+    .filter((why) => isTimeToEscalate(Date.parse(marks[`${why}RemindedAt`] ?? ""), now))
     .map((why): TaskReminder => ({ to: leaderId, why, column: `${why}EscalatedAt` }))
   return [...own, ...upwards]
 }
 
-/** What can go out now. `is`: the task once its news, if it `hasNews`, is announced. */
-type DueMessages = { readonly is: TaskState; readonly hasNews: boolean; readonly reminders: readonly TaskReminder[] }
+/** What can go out now. `is`: the task once it is sent, if it `isNew`. */
+type DueMessages = { readonly is: TaskState; readonly isNew: boolean; readonly reminders: readonly TaskReminder[] }
 
 /** Null while nothing may be sent about the task. `isByHand`: its owner has no address, so quiet hours hold back only reminders. */
 export function dueMessages(
@@ -58,12 +58,12 @@ export function dueMessages(
     (task.calledOff && !isAnnounced(task))
   )
     return null
-  const is = asAnnounced(task, now)
-  const reminders = (isQuiet ? [] : remindersOf(is, zone, now)).filter(({ column }) => is.announced[column] === null)
-  return { is, hasNews: !isUpToDate(task), reminders }
+  const is = asSent(task, now)
+  const reminders = (isQuiet ? [] : remindersOf(is, zone, now)).filter(({ column }) => is.marks[column] === null)
+  return { is, isNew: task.marks.sentAt === null, reminders }
 }
 
 export const withReminders = (task: TaskState, reminders: readonly TaskReminder[], now: Date): TaskState => ({
   ...task,
-  announced: { ...task.announced, ...Object.fromEntries(reminders.map(({ column }) => [column, now.toISOString()])) },
+  marks: { ...task.marks, ...Object.fromEntries(reminders.map(({ column }) => [column, now.toISOString()])) },
 })

@@ -3,9 +3,9 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
 import { midnightOf } from "@/lib/kernel/zoned"
 import { loadTaskStates } from "../queries/task-states"
-import { asAnnounced, finishedAnnouncement, type TaskState } from "../rules/announced"
-import { announcedOccasion, compareOccasions, parseOccasion } from "../rules/occasion"
-import { type Announcement, NOTHING_ANNOUNCED } from "../schema/announcement"
+import { asSent, finishedMarks, finishedOccasion, type TaskState } from "../rules/announced"
+import { compareOccasions, parseOccasion } from "../rules/occasion"
+import { NO_MARKS, type TaskMarks } from "../schema/marks"
 import { markReopened } from "./marks"
 
 /** The areas whose work stays behind in the room. */
@@ -40,23 +40,23 @@ async function reopen(writing: Writing, task: TaskState, start: Date): Promise<v
     await tx.task.update({ where: { id }, data: { startsAt: null, dueAt: start, leadDays: null, leadMinutes: 0 } })
 }
 
-/** Returns the task's new announcement, or null if no move concerns it. */
-async function applyMove(writing: Writing, task: TaskState, start: Date): Promise<Announcement | null> {
+/** Returns the task's new marks, or null if no move concerns it. */
+async function applyMove(writing: Writing, task: TaskState, start: Date): Promise<TaskMarks | null> {
   const { event, now } = writing
   const { roomId } = parseOccasion(task.occasion)
-  const { formerRoomId, formerDoneAt } = task.announced
+  const { formerRoomId, formerDoneAt } = task.marks
   if (task.status === "OPEN" && formerDoneAt && formerRoomId === roomId) {
     await writeStatus(writing, task, new Date(formerDoneAt))
-    return finishedAnnouncement(task)
+    return finishedMarks(task)
   }
-  const former = announcedOccasion(task.announced)
+  const former = finishedOccasion(task)
   const move = task.status === "DONE" && compareOccasions(former, task.occasion, event.zone)
   if (!move) return null
   const leftRoomId = move === "room" && parseOccasion(former).roomId
   if (!leftRoomId || task.stage !== "before" || !ROOM_AREAS.includes(task.area))
-    return { ...task.announced, movedAfterFinishAt: now.toISOString() }
+    return { ...finishedMarks(task), movedAfterFinishAt: now.toISOString() }
   await reopen(writing, task, start)
-  return { ...NOTHING_ANNOUNCED, formerRoomId: leftRoomId, formerDoneAt: task.doneAt ?? now.toISOString() }
+  return { ...NO_MARKS, formerRoomId: leftRoomId, formerDoneAt: task.doneAt ?? now.toISOString() }
 }
 
 /**
@@ -67,8 +67,8 @@ export async function followFinishedWork(writing: Writing, task: TaskState): Pro
   const { tx, event, now } = writing
   const { id, meetingStart: start } = task
   if (!task.followsMeeting || !start || start < midnightOf(now, event.zone)) return null
-  const announced = await applyMove(writing, task, start)
-  if (!announced) return null
+  const marks = await applyMove(writing, task, start)
+  if (!marks) return null
   const written = (await loadTaskStates(tx, event.id, [id])).get(id)
-  return written ? asAnnounced({ ...written, announced }, now) : null
+  return written ? asSent({ ...written, marks }, now) : null
 }

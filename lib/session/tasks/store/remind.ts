@@ -14,6 +14,7 @@ import { dueMessages, withReminders } from "../rules/reminders"
 import { finishCardTasks, finishNoticeTasks } from "./auto-finish"
 import { forgetPastReminders, loadUnreminded, markReminded } from "./daily-reminder"
 import { taskMessages } from "./tell"
+import { tellUntoldAtUpgrade } from "./untold-at-upgrade"
 
 /** Days after an event for which its tasks are followed up. */
 const FOLLOWED = 180
@@ -32,7 +33,7 @@ function withoutWaiting(tasks: readonly TaskState[], now: Date, wait: number): T
 
 type Reading = Omit<Writing, "actor">
 
-/** The news and reminders that can go out now. They are worded again when they leave. `unaddressedIds`: only these tasks, whose owners have no address. */
+/** The new tasks and reminders that can go out now. They are worded again when they leave. `unaddressedIds`: only these tasks, whose owners have no address. */
 export async function findDueTasks(
   { tx, event, now }: Reading,
   wait: number,
@@ -47,7 +48,7 @@ export async function findDueTasks(
   const allowed = await loadUnreminded(tx, readerIds, event.zone, now)
   const steps = due
     .map((step) => ({ ...step, reminders: step.reminders.filter(({ to }) => allowed.has(to)) }))
-    .filter(({ hasNews, reminders }) => hasNews || reminders.length > 0)
+    .filter(({ isNew, reminders }) => isNew || reminders.length > 0)
     .map(({ was, is, reminders }) => ({ was, is: withReminders(is, reminders, now) }))
   if (steps.length === 0) return []
   const messages = taskMessages({ tx, actor: THE_PROGRAM, event, now }, steps)
@@ -69,6 +70,7 @@ export const reminders: ReminderSource = {
   prepare: (now) =>
     finishNoticeTasks(now)
       .then(() => finishCardTasks(now))
+      .then(() => tellUntoldAtUpgrade(now))
       .then(() => forgetPastReminders(now)),
   events: (now: Date) => ({
     OR: [{ kind: "office" }, { endsOn: { gte: dayAfter(dayOf(now, "UTC"), -FOLLOWED) } }],

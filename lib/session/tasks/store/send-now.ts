@@ -4,7 +4,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { mayPlanTasks } from "../policy"
 import { loadTaskStatesAt } from "../queries/task-states"
-import { asAnnounced, isAnnounced, type TaskState } from "../rules/announced"
+import { asSent, isAnnounced, type TaskState } from "../rules/announced"
 import type { TaskInput } from "../schema"
 import { announceTasks } from "./tell"
 
@@ -25,7 +25,7 @@ export const sendTaskNow = (actor: Actor, { eventId, taskId }: TaskInput, now: D
     const waiting = [...tasks.values()].filter((other) => other.ownerId === task.ownerId && isWaiting(other))
     await announceTasks(
       { tx, actor, event, now },
-      waiting.map((was) => ({ was, is: asAnnounced(was, now) })),
+      waiting.map((was) => ({ was, is: asSent(was, now) })),
     )
     await writeAudits(
       tx,

@@ -6,6 +6,7 @@ import { accept, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { taskRecord } from "../schema"
 import { taskStepFormat } from "../schema/step"
+import { watchTasks } from "./tell"
 import { openTasks, writeTasks } from "./write"
 
 /** Changes to the plan of tasks. A task that was accepted, finished or moved since is not touched. */
@@ -29,7 +30,9 @@ export const turn: Turn = async (tx, actor, step, redo, zone) => {
     drop: [...expected.keys()].filter((id) => !kept.has(id)),
   })
   if (!written.ok) return written
+  const watched = await watchTasks({ ...open.value, actor }, { ids: [...kept] })
   // Their meetings may have moved while they were deleted.
   await recountLeadTimes(tx, open.value.event, { only: kept })
+  await watched.tell()
   return accept({})
 }

@@ -2,6 +2,7 @@ import type { z } from "zod"
 import { noteKnownPages } from "@/lib/core/accounts/store/known-links"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
+import type { Writing } from "@/lib/core/contracts/change"
 import { eventOrOfficeFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -11,17 +12,18 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
+import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import { loadTaskStates } from "../queries/task-states"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
-import { asAnnounced, finishedAnnouncement } from "../rules/announced"
+import { asSent, finishedMarks } from "../rules/announced"
 import { checkEvidence } from "../rules/evidence"
 import { checkResult, mayTakeBack, pictureType, worksOn } from "../rules/task"
 import type { AnswerTaskInput, acceptAllInput, FinishTaskInput, TaskInput, TemplateInput } from "../schema"
 import { TASK_FILE_LIMITS } from "../schema/choices"
-import { storeAnnouncements } from "./announcements"
-import { markCardMovesAccepted, markReopened } from "./marks"
+import { markCardMovesAccepted, markReopened, storeMarks } from "./marks"
+import { announceTasks, watchTasks } from "./tell"
 import { taskWorkerIn } from "./worker"
 
 type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
@@ -48,15 +50,19 @@ const step = (
   action: "task.accept" | "task.finish" | "task.reopen",
   actor: Actor,
   { eventId, taskId: id, given }: AnswerTaskInput,
-  decide: (task: Prisma.TaskModel, tx: Tx, isOwner: boolean) => Promise<Outcome<Next | null>>,
+  decide: (task: Prisma.TaskModel, tx: Tx, isOwner: boolean, event: EventHead) => Promise<Outcome<Next | null>>,
 ) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const open = await openTask(tx, actor, { eventId, taskId: id })
     if (!open.ok) return open
     const { task, event, isOwner } = open.value
     if (given !== undefined && Number(task.assignedAt) > given) return refuse({ code: "task_changed" })
-    const next = await decide(task, tx, isOwner)
+    const next = await decide(task, tx, isOwner, event)
     if (!next.ok || !next.value) return next.ok ? accept(null) : next
+    const watched = await watchTasks(
+      { tx, actor, event, now: clock.now() },
+      { ids: task.status === "DONE" ? [id] : [] },
+    )
     const { status, result } = await tx.task.update({
       where: { id },
       data: { ...next.value, revision: { increment: 1 } },
@@ -64,6 +70,7 @@ const step = (
     if (action === "task.accept") await markCardMovesAccepted(tx, [id])
     if (action === "task.reopen") await markReopened(tx, id)
     if (task.status === "DONE") await recountLeadTimes(tx, event, { only: new Set([id]) })
+    await watched.tell()
     await writeAudit(tx, actor, {
       eventId,
       action,
@@ -74,32 +81,35 @@ const step = (
     return accept(null)
   })
 
-/** The owner has acted on these tasks, so nobody has to announce them: neither by hand nor by the reminder job. */
+/** The owner has acted on these tasks, so their waiting messages need not tell them. */
 async function markKnownToOwner(tx: Tx, tasks: readonly Prisma.TaskModel[], now: Date): Promise<void> {
   const ownerId = tasks[0]?.ownerId
   if (!ownerId) return
-  const { personId, eventId } = await tx.participation.findUniqueOrThrow({ where: { id: ownerId } })
+  const { personId } = await tx.participation.findUniqueOrThrow({ where: { id: ownerId } })
   await markKnown(
     tx,
     tasks.map(({ id }) => ({ personId, part: "tasks", key: id })),
     now,
   )
-  const states = await loadTaskStates(
-    tx,
-    eventId,
-    tasks.map(({ id }) => id),
+}
+
+/** A task that its owner accepts before it was sent goes only to its helpers. */
+async function markAccepted(writing: Writing, tasks: readonly Prisma.TaskModel[]): Promise<void> {
+  const { tx, event, now } = writing
+  await markKnownToOwner(tx, tasks, now)
+  const ids = tasks.filter(({ sentAt }) => !sentAt).map(({ id }) => id)
+  const unsent = ids.length > 0 ? [...(await loadTaskStates(tx, event.id, ids)).values()] : []
+  await announceTasks(
+    writing,
+    unsent.map((was) => ({ was, is: asSent(was, now), readerIds: was.helperIds })),
   )
-  const known = [...states.values()].map((task) =>
-    asAnnounced({ ...task, helperIds: [...task.announcedHelperIds] }, now),
-  )
-  await storeAnnouncements(tx, known, now)
 }
 
 /** 接收: the owner confirms that they have received the task (即交即办). Refuses task_without_owner. */
 export const acceptTask = (actor: Actor, input: AnswerTaskInput, now: Date) =>
-  step("task.accept", actor, input, async (task, tx, isOwner) => {
+  step("task.accept", actor, input, async (task, tx, isOwner, event) => {
     if (task.status !== "OPEN") return accept(null)
-    if (isOwner) await markKnownToOwner(tx, [task], now)
+    if (isOwner) await markAccepted({ tx, actor, event, now }, [task])
     return accept({ status: "ACCEPTED", acceptedAt: now })
   })
 
@@ -113,7 +123,7 @@ export const acceptOwnTasks = (actor: Actor, { eventId, given }: z.output<typeof
     if (given !== undefined && (await tx.task.count({ where: { ...where, assignedAt: { gt: new Date(given) } } })) > 0)
       return refuse({ code: "task_changed" })
     const tasks = await tx.task.updateManyAndReturn({ where, data })
-    await markKnownToOwner(tx, tasks, now)
+    await markAccepted({ tx, actor, event: worker.value.event, now }, tasks)
     await markCardMovesAccepted(
       tx,
       tasks.map(({ id }) => id),
@@ -173,7 +183,7 @@ export async function finishTask(
     if (kept && !kept.ok) return kept
     if (isOwner) await markKnownToOwner(tx, [task], now)
     const state = (await loadTaskStates(tx, task.eventId, [task.id])).get(task.id)
-    if (state) await storeAnnouncements(tx, [{ ...state, announced: finishedAnnouncement(state) }], now)
+    if (state) await storeMarks(tx, [{ ...state, marks: finishedMarks(isOwner ? asSent(state, now) : state) }])
     return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
   })
 }
@@ -191,6 +201,12 @@ export async function finishTasksIn(
     where: { eventId, id: { in: [...ids] }, status: { not: "DONE" } },
     data: { status: "DONE", doneAt: now, doneBy: actor.name, result, revision: { increment: 1 } },
   })
+  const sentIds = tasks.filter(({ sentAt }) => sentAt).map(({ id }) => id)
+  const sent = sentIds.length > 0 ? [...(await loadTaskStates(tx, eventId, sentIds)).values()] : []
+  await storeMarks(
+    tx,
+    sent.map((task) => ({ ...task, marks: finishedMarks(task) })),
+  )
   await writeAudits(
     tx,
     actor,

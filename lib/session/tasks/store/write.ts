@@ -12,16 +12,15 @@ import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { loadTaskStates } from "../queries/task-states"
 import { taskRecords } from "../queries/tasks"
 import type { TaskCardMove } from "../rules/card-moves"
 import { circleAmong } from "../rules/dependencies"
 import { peopleOfTask } from "../rules/task"
 import { type TaskRecord, type TypedDue, taskRecord } from "../schema"
 import { taskStepFormat } from "../schema/step"
-import { forgetAnnouncements } from "./announcements"
+import { clearMarks } from "./marks"
 import { resolveOwners } from "./owners"
-import { announceWritten } from "./tell"
+import { watchTasks } from "./tell"
 
 /** `put`: new and changed tasks. `drop`: ids of those to delete. `typed`: how the deadline of a new task was given. */
 export type TaskChange = {
@@ -109,7 +108,6 @@ async function withSmallMeeting(
   })
 }
 
-/** Helpers who stay keep their rows, which say whether they know of the task. */
 async function writeHelpers(tx: Tx, tasks: readonly TaskRecord[]): Promise<void> {
   const helpers = JSON.stringify(Object.fromEntries(tasks.map(({ id, helperIds }) => [id, helperIds])))
   await tx.$executeRaw`
@@ -149,16 +147,10 @@ export async function writeTasks(
   const ids = [...after.map(({ id }) => id), ...drop]
   const sound = await checkChange(open, after)
   if (!sound.ok || ids.length === 0) return sound.ok ? accept(0) : sound
-  const announced = await loadTaskStates(tx, eventId, ids)
-  await forgetAnnouncements(
-    tx,
-    drop.filter((id) => old.has(id)),
-  )
-  await removeRows(
-    tx,
-    "Task",
-    drop.filter((id) => old.has(id)),
-  )
+  const watched = await watchTasks({ ...open, actor }, { ids, isUrgent })
+  const dropped = drop.filter((id) => old.has(id))
+  await clearMarks(tx, dropped)
+  await removeRows(tx, "Task", dropped)
   await tx.$executeRaw`
     INSERT INTO "Task" AS old ("eventId", "createdAt", ${columnsOf("")})
     SELECT ${eventId}, ${open.now}::timestamptz, ${columnsOf("")} FROM jsonb_populate_recordset(NULL::"Task", ${JSON.stringify(after)}::jsonb)
@@ -174,7 +166,7 @@ export async function writeTasks(
   await askToAccept(
     tx,
     actor,
-    after.filter(({ id, ownerId }) => ownerId && (cards?.has(id) || ownerId !== announced.get(id)?.ownerId)),
+    after.filter(({ id, ownerId }) => ownerId && (cards?.has(id) || ownerId !== watched.before.get(id)?.ownerId)),
   )
   const records = ids.map((id, at): AuditRecord => {
     const was = old.get(id)
@@ -188,7 +180,7 @@ export async function writeTasks(
     }
   })
   await writeAudits(tx, actor, records)
-  await announceWritten({ ...open, actor }, announced, ids, isUrgent)
+  await watched.tell()
   if (isDerived) return accept(ids.length)
   const before = ids.flatMap((id) => old.get(id) ?? [])
   const code = after.length === 0 ? "tasks_deleted" : before.length === 0 ? "tasks_added" : "tasks_changed"

@@ -34,7 +34,7 @@ const task = z.object({
   eventId: z.string(),
   meetingId: nullable,
   ownerId: nullable,
-  announcedToId: nullable,
+  sentAt: nullable,
 })
 
 type Answer = z.output<typeof answer>
@@ -58,7 +58,7 @@ export type PlanChanges = {
   readonly awayEnded: readonly string[]
   /** The events in which a task has a new owner. */
   readonly assignedIn: readonly string[]
-  /** Tasks that an undo has brought back, and that had been announced. */
+  /** Tasks that an undo has brought back, and that had been sent. */
   readonly restoredTasks: readonly { readonly id: string; readonly meetingId: string | null }[]
 }
 
@@ -110,6 +110,6 @@ export function findChanges(noted: readonly RowChange[], singleMeetings: Readonl
     ),
     awayEnded: holds.flatMap(({ was, is }) => (was && !is ? was.id : [])),
     assignedIn: [...new Set(tasks.flatMap(({ is }) => (is?.ownerId ? is.eventId : [])))],
-    restoredTasks: tasks.flatMap(({ was, is }) => (is?.announcedToId && !was ? is : [])),
+    restoredTasks: tasks.flatMap(({ was, is }) => (is?.sentAt && !was ? is : [])),
   }
 }

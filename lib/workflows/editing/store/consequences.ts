@@ -1,15 +1,19 @@
 import type { Reporting } from "@/lib/core/contracts/change"
-import { OFFICE_ID } from "@/lib/core/events/schema"
+import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
+import { beforeRescheduling } from "@/lib/core/events/store/draft"
 import { collectAddressees } from "@/lib/core/notices/store/tell-people"
+import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { accept } from "@/lib/kernel/outcome"
 import { tellDriversOfRestored, watchDrivers } from "@/lib/logistics/buses/store/tell-drivers"
+import { beforeCommit } from "@/lib/platform/db"
 import { supposePresent } from "@/lib/schedule/bookings/store/time-away"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { fillInSeats } from "@/lib/seating/store/seat-everybody"
 import { followMeetingChanges } from "@/lib/session/shifts/store/write"
-import { forgetAnnouncements } from "@/lib/session/tasks/store/announcements"
+import { clearMarks } from "@/lib/session/tasks/store/marks"
 import { listUnaddressedOwners } from "@/lib/session/tasks/store/remind"
-import { watchLostTasks } from "@/lib/session/tasks/store/tell"
+import { watchTasks } from "@/lib/session/tasks/store/tell"
 import {
   cameBack,
   leaveBegan,
@@ -46,6 +50,22 @@ export const lossesOf = ({ leavesEnded, awayEnded, removed, plans }: Edited): Lo
 
 type Rest = () => Promise<unknown>
 
+/** Seconds for which the news of a task waits after an edit of its meeting, so that the next edit or an undo replaces it. */
+const TASK_NEWS_WAIT = 180
+
+/** Tasks follow the draft where nothing is published. A small meeting's edits count at once, and delay their messages themselves. */
+export function followTasks(reporting: Reporting): void {
+  const { tx } = reporting
+  const watched = new Set<string>()
+  beforeRescheduling(tx, async (event) => {
+    if (watched.has(event.id)) return
+    watched.add(event.id)
+    const watch = isSmallMeeting(event) ? { followsFinished: true } : { waitSeconds: TASK_NEWS_WAIT }
+    const { before, tell } = await watchTasks({ ...reporting, event }, watch)
+    if (before.size > 0) beforeCommit(tx, async () => accept(await unnoted(tx, tell).then(() => null)))
+  })
+}
+
 /** Runs before the rows are written. Returns what is left to do afterwards. */
 export async function followLosses(reporting: Reporting, losses: Losses): Promise<Rest[]> {
   const { leavesEnded, awayEnded, people, meetings } = losses
@@ -60,7 +80,7 @@ export async function followLosses(reporting: Reporting, losses: Losses): Promis
     const writing = await writingIn(reporting, eventId)
     if (!writing) continue
     const byActor = { ...writing, actor: reporting.actor }
-    rest.push(await watchLostTasks(byActor), await findHeld(byActor, ids), await watchDrivers(byActor))
+    rest.push(await findHeld(byActor, ids), await watchDrivers(byActor))
   }
   return rest
 }
@@ -101,7 +121,7 @@ export function consequencesOf(reporting: Reporting, edited: Edited): Rest[] {
   const added = new Set(edited.plans.flatMap((plan) => plan.added))
   const taskIds = edited.restoredTasks.flatMap(({ id, meetingId }) => (added.has(meetingId ?? "") ? id : []))
   return [
-    ...each(taskIds.length > 0 ? [taskIds] : [], ({ tx }, ids) => forgetAnnouncements(tx, ids)),
+    ...each(taskIds.length > 0 ? [taskIds] : [], ({ tx }, ids) => clearMarks(tx, ids)),
     ...each(byEvent(edited.listed), peopleReturned),
     ...each(edited.awayEnded, timeAwayEnded),
     ...each(edited.returns, cameBack),

@@ -7,7 +7,7 @@ import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
 import { type Around, aroundTransactions, lastBeforeCommit, type Tx } from "@/lib/platform/db"
 import { checkConflicts, type RuleRefusal } from "@/lib/schedule/conflicts/store/check"
-import { consequencesOf, followLosses, type Losses, lossesOf, NO_LOSSES } from "./consequences"
+import { consequencesOf, followLosses, followTasks, type Losses, lossesOf, NO_LOSSES } from "./consequences"
 import { takeEdited, watchPlans } from "./watch"
 
 /** The second try knows what the edit takes away. Only a colleague's edit in between makes more necessary. */
@@ -23,6 +23,7 @@ const withConsequences =
       const outcome = await commit(async (tx) => {
         if (isLinkHolder(actor)) markAsReply(tx)
         const reporting = { tx, actor, now: given ?? clock.now() }
+        followTasks(reporting)
         const rest = await followLosses(reporting, known)
         await watchPlans(tx)
         const written = await work(tx)

@@ -16,7 +16,7 @@ import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { followMeetingChanges } from "@/lib/session/shifts/store/write"
 import { publishCardMoves } from "@/lib/session/tasks/store/card-tasks"
-import { announceMeetingChange } from "@/lib/session/tasks/store/tell"
+import { watchTasks } from "@/lib/session/tasks/store/tell"
 import { addresseesOf, remarksOf, withoutMakers } from "../queries/addressees"
 import { withTold } from "../queries/late-told"
 import { touchesSoon } from "../rules/addressees"
@@ -97,6 +97,7 @@ export async function publish(
   const version = await tx.planVersion.findUniqueOrThrow({ where: { id: versionId }, omit: { snapshot: true } })
   const plans = { before: known?.snapshot ?? null, after: plan }
   const lines = await remarksOf(writing, { ...plans, changeIds: version.lateChangeIds, following })
+  const tasks = await watchTasks(writing, { followsFinished: true })
   const data = { status: "PUBLISHED" as const, number, publisherId: actorId(actor), publishedAt: now }
   await tx.planVersion.update({ where: { id: versionId }, data, select: { id: true } })
   await followPublished(tx, event.id)
@@ -118,7 +119,7 @@ export async function publish(
   await followCalendars(writing, { before: last?.snapshot ?? null, after: plan }, newcomerIds)
   if (last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))
   await followVersion(writing, plan, last?.snapshot)
-  await announceMeetingChange(writing)
+  await tasks.tell()
   await followMeetingChanges(writing)
   if (last) await tellStaff(writing, last, plan, { versionId, madeBy, urgentBy: urgent ? actor.name : undefined })
   if (last) await raiseTasksForMovedCards(writing, last.snapshot, plan, version.lateChangeIds)

@@ -10,7 +10,6 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { announceMeetingChange } from "@/lib/session/tasks/store/tell"
 import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { checkLocked, returnVersion } from "@/lib/workflows/publishing/store/check"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
@@ -87,14 +86,13 @@ async function announce(
 }
 
 /**
- * Passes a change on to task owners, and to those who have had the notice, or to the checker who has it. Where it cannot go out yet, as when the new
+ * Passes a change on to those who have had the notice, or to the checker who has it. Where it cannot go out yet, as when the new
  * room waits for approval, the change is kept and the meeting's page says that people have not been told.
  */
 async function passOn(tx: Tx, actor: UserActor, meetingId: string, now: Date): Promise<Outcome<Announced>> {
   const opened = await openMeeting(tx, actor, meetingId)
   if (!opened.ok) return opened
   const { event, meeting } = opened.value
-  await announceMeetingChange({ tx, actor, event, now })
   const isOut = await hasGoneOut(event.id, tx)
   if (!isOut || (meeting.endsAt && meeting.endsAt <= now)) return accept(NOBODY_TOLD)
   const announced = await announce(tx, actor, opened.value, now)

@@ -2,7 +2,7 @@ import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import { askAboutAddressees } from "@/lib/core/notices/store/ask-addressees"
 import { collectAddressees } from "@/lib/core/notices/store/tell-people"
-import { rowOf } from "@/lib/core/undo-steps/rules/rows"
+import { rowOf, valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import { stepWords } from "@/lib/core/undo-steps/schema"
 import type { KeptRow } from "@/lib/core/undo-steps/schema/removed"
 import { IMPORTED_FILE, type NotedStep, type RowChange, rowsFormat } from "@/lib/core/undo-steps/schema/rows"
@@ -15,6 +15,7 @@ import type { Prisma, Step } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
+import { watchTasks } from "@/lib/session/tasks/store/tell"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import { rowStepsOf } from "../queries/row-steps"
 import { type Asking, type Blocker, entryAbout, isInTheWay, stepFoundByTrial, touchingStep } from "./blocker"
@@ -97,6 +98,9 @@ export async function turnRows(
   const later = noted.subject.kind === IMPORTED_FILE ? null : await touchingStep(asking, step, "own")
   if (later) return refuse({ code: "step_overtaken", ...later })
   const addressees = collectAddressees(tx)
+  const rows = noted.rows ?? []
+  const taskIds = new Set([...valuesIn(rows, "Task", "id"), ...valuesIn(rows, "TaskHelper", "taskId")])
+  const tasks = await watchTasks(asking, { ids: [...taskIds] })
   await noteRows(tx)
   const changed: KeptRow[] = []
   const turned = await attempt(tx, () => turnByNoun(asking, step, changed))
@@ -106,6 +110,7 @@ export async function turnRows(
       : turned
   const data = rowsFormat.freeze({ ...noted, rows: (await takeRows(tx, rowSteps.rules)).rows })
   await tx.$executeRaw`UPDATE "Step" SET data = ${JSON.stringify(data)}::jsonb WHERE id = ${step.id}`
+  await tasks.tell()
   await auditTurn(asking, noted, rowSteps.of === "event" ? event.id : null, redo)
   // What follows from the rows may tell more people.
   beforeCommit(tx, async () => {

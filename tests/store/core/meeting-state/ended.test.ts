@@ -50,7 +50,7 @@ test("closing ends what Today asks for a meeting, and the reminders of its tasks
   await close()
   expect.soft(await papers()).toEqual(["代表团审议"])
   await remindOfTasks(now)
-  const tasks = await db().task.findMany({ where: { eventId, announcedAt: { not: null } } })
+  const tasks = await db().task.findMany({ where: { eventId, sentAt: { not: null } } })
   expect.soft(tasks.map(({ title }) => title)).toEqual(["清理会场"])
   await chaseTheSilent(now)
   const chased = await db().notice.findMany({ where: { eventId, chasedAt: { not: null } } })

@@ -1,14 +1,19 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { updateEvent } from "@/lib/core/events/store/update"
+import { deleteMeeting } from "@/lib/core/meetings/store/remove"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { loadTaskStates } from "@/lib/session/tasks/queries/task-states"
 import { loadUnmailedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
 import { jobs } from "@/lib/session/tasks/store/jobs"
 import { assignOwner, updateTask } from "@/lib/session/tasks/store/plan"
 import { announceNewTasks } from "@/lib/session/tasks/store/remind"
 import { sendTaskNow } from "@/lib/session/tasks/store/send-now"
-import { acceptOwnTasks } from "@/lib/session/tasks/store/work"
+import { acceptOwnTasks, finishTask, reopenTask } from "@/lib/session/tasks/store/work"
+import { editPlan, editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { REMINDERS } from "@/lib/workflows/nouns/answers/reminders"
 import { sendReminders } from "@/lib/workflows/reminders/store"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { remindOfTasks } from "@/tests/support/reminders"
@@ -99,4 +104,44 @@ test("the owner and the helpers hear of every change to who works on their task"
   accepted(await updateTask(actor, { ...fields, taskId, revision, title: "核对选票", ownerId: heir.id }))
   expect(await takeMail(heir.id)).toMatch(/办理人员已调整 · 核对选票.*无协办人/)
   expect(await takeMail(helper.id)).toContain("不再由您办理")
+})
+
+test("each write that changes a sent task stores what its people knew, once and without the job", async () => {
+  const { eventId, actor, meetingId, owner, addTask, addStaff, move, cancel, restore } = await plenaryWithStaff()
+  const helper = await addStaff("郭勇")
+  const helperIds = [helper.id]
+  const taskId = await addTask("订车", { leadMinutes: 60, helperIds })
+  await addTask("订餐", { meetingId: null, leadDays: 1, helperIds })
+  await remindOfTasks(NOW)
+  const days = { title: "年会", shortTitle: "", startsOn: "2027-01-11", endsOn: "2027-01-15", zone: "Asia/Shanghai" }
+  const writes = {
+    move: () => move("14:00-15:00"),
+    async undo() {
+      const { id } = await db().step.findFirstOrThrow({ where: { eventId }, orderBy: { id: "desc" } })
+      accepted(await editPlan(undoOrRedo)(actor, { eventId, stepId: String(id), redo: false }))
+    },
+    cancel: () => cancel(),
+    restore: () => restore(),
+    days: async () => accepted(await editPlanAs(actor, () => updateEvent(actor, eventId, days))),
+    async reopen() {
+      accepted(await finishTask(actor, { eventId, taskId, result: "" }, NOW))
+      await move("16:00-17:00")
+      accepted(await reopenTask(actor, { eventId, taskId }))
+    },
+    remove: async () => accepted(await editPlan(deleteMeeting)(actor, { eventId, meetingId, confirmed: true }, NOW)),
+  }
+  const deadlines = async () =>
+    new Map(Array.from(await loadTaskStates(db(), eventId), ([id, task]) => [id, task.calledOff ? "off" : task.dueAt]))
+  for (const [name, write] of Object.entries(writes)) {
+    await db().heardFact.deleteMany()
+    const before = await deadlines()
+    await write()
+    const after = await deadlines()
+    const changed = [...before].filter(([id, deadline]) => after.get(id) !== deadline)
+    const heard = (await db().heardFact.findMany()).map(({ participationId, key, value }) =>
+      [participationId, key, Object(value).sentence.values.deadline].join(),
+    )
+    expect(changed, name).toHaveLength(1)
+    expect(heard.sort(), name).toEqual([owner.id, helper.id].map((id) => [id, ...changed[0]].join()).sort())
+  }
 })

@@ -11,7 +11,7 @@ import { editTasksInput } from "@/lib/session/tasks/schema"
 import { printTasks } from "@/lib/session/tasks/store/papers"
 import { assignOwner, deleteTask, editTasks } from "@/lib/session/tasks/store/plan"
 import { acceptOwnTasks, finishTask } from "@/lib/session/tasks/store/work"
-import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { editPlan, editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -94,10 +94,11 @@ test("the owner hears once that a task is called off, and once that it is back",
   let now = Date.parse("2027-01-04T09:00+08:00")
   const news = async () => {
     now += 60_000
-    await db().outboxMessage.deleteMany()
     await remindOfTasks(new Date(now))
     const dedupeKey = { startsWith: "task:", endsWith: owner.id }
-    return JSON.stringify(await db().outboxMessage.findMany({ where: { dedupeKey }, select: { payload: true } }))
+    const mails = await db().outboxMessage.findMany({ where: { dedupeKey }, select: { payload: true } })
+    await db().outboxMessage.deleteMany()
+    return JSON.stringify(mails)
   }
   expect(await news()).toContain("新交办 · 摆放桌牌")
   for (const _ of ["first time", "second time"]) {
@@ -200,10 +201,10 @@ test("an event that is brought forward takes overtaken deadlines along, and owne
   await remindOfTasks(now)
   await tellEverybody(now)
   const days = { startsOn: "2027-01-08", endsOn: "2027-01-12", zone: "Asia/Shanghai" }
-  accepted(await updateEvent(actor, eventId, { title: "年会", shortTitle: "", ...days }))
-  expect(await deadlines()).toEqual({ 印材料: "01-07 17:00", 付定金: "01-04 17:00" })
   const later = new Date(+now + 60_000)
-  await remindOfTasks(later)
+  const details = { title: "年会", shortTitle: "", ...days }
+  accepted(await editPlanAs(actor, () => updateEvent(actor, eventId, details), later))
+  expect(await deadlines()).toEqual({ 印材料: "01-07 17:00", 付定金: "01-04 17:00" })
   const line = (await waitingLines(later)).find(({ participationId }) => participationId === owner.id)
   expect(line.words.lines[0].text).toContain("活动日期已调整 · 付定金 · 活动开始日期：1月8日")
 })

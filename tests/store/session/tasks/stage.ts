@@ -6,6 +6,7 @@ import { stampOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { ask, event, minutesAt } from "@/tests/store/core/meetings/stage"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { moveMeeting } from "@/tests/support/move-meeting"
@@ -38,12 +39,14 @@ export async function plenaryWithStaff() {
     addStaff,
     addTask: async (title: string, more: object = {}) =>
       accepted(await createTask(actor, createTaskInput.parse({ ...fields, title, ...more }))).id,
-    cancel: async (id = meetingId) => accepted(await cancelMeeting(actor, await current(id), new Date())),
-    restore: async (id = meetingId) => accepted(await restoreMeeting(actor, await current(id))),
+    cancel: async (id = meetingId) => accepted(await editPlan(cancelMeeting)(actor, await current(id), new Date())),
+    restore: async (id = meetingId) => accepted(await editPlan(restoreMeeting)(actor, await current(id))),
     /** `span`: "09:00-10:00", or "" for no time. */
     async move(span: string, day?: string, id = meetingId) {
       const [from = null, to = null] = span === "" ? [] : span.split("-").map((time) => minutesAt(time, day))
-      accepted(await moveMeeting(actor, moveMeetingInput.parse({ ...(await current(id)), from, to, roomId: null })))
+      accepted(
+        await editPlan(moveMeeting)(actor, moveMeetingInput.parse({ ...(await current(id)), from, to, roomId: null })),
+      )
     },
     /** "01-12 08:00" by title. */
     async deadlines() {

@@ -1,9 +1,10 @@
 import { z } from "zod"
 import { moment, perhaps } from "@/lib/kernel/tables/columns"
-import type { AnyRows } from "@/lib/kernel/tables/table"
+import type { AnyRow, AnyRows } from "@/lib/kernel/tables/table"
 import type { EventFile } from "../../schema/file"
 
-// Releases up to 0.5 kept an announcement as marks: words separated by spaces, each with a time in milliseconds.
+// Releases up to 0.5 kept what a task's owner was told as marks: words separated by spaces, each with a time in milliseconds.
+// Release 0.6 kept it in fields that begin with "announced".
 
 const writtenMarks = z.record(z.string(), z.number()).catch({})
 type Marks = z.output<typeof writtenMarks>
@@ -11,18 +12,14 @@ type TaskRow = EventFile["tables"]["Task"][number]
 
 const instantOf = (time: number | string | undefined): string | null =>
   moment.schema.safeParse(new Date(time ?? Number.NaN).toJSON()).data ?? null
-const idOf = (text: string | undefined): string | null => perhaps("").schema.safeParse(text).data ?? null
+const idOf = (text: unknown): string | null => perhaps("").schema.safeParse(text).data ?? null
 
 /** An occasion is "event DAY", or a meeting's id with its start in seconds and its room, either of which may be missing. */
 function readOccasion(occasion: string): Partial<TaskRow> {
   const [first, ...rest] = occasion.split(" ")
-  if (first === "event") return { announcedFirstDay: z.iso.date().safeParse(rest[0]).data ?? null }
   const seconds = rest.find((part) => /^\d+$/.test(part))
-  return {
-    announcedMeetingId: idOf(first),
-    announcedMeetingStart: instantOf(Number(seconds) * 1000),
-    announcedRoomId: idOf(rest.find((part) => part !== seconds)),
-  }
+  const doneForRoomId = idOf(rest.find((part) => part !== seconds))
+  return first === "event" ? {} : { doneForStart: instantOf(Number(seconds) * 1000), doneForRoomId }
 }
 
 /** What the marks say of the task's present owner. Marks that cannot be read say nothing. */
@@ -41,16 +38,11 @@ function readMarks(task: TaskRow, marks: Marks): Partial<TaskRow> {
   if (!ownerId || !(deadline ?? occasion)) return {}
   const dueAt = deadline?.rest === "off" ? task.dueAt : instantOf(deadline?.rest)
   return {
-    ...readOccasion(occasion?.rest ?? ""),
-    announcedToId: ownerId,
-    announcedAssignedAt: assignedAt,
-    announcedAt: deadline?.at ?? null,
-    announcedDueAt: dueAt,
-    announcedCalledOff: deadline?.rest === "off",
+    ...(task.status === "DONE" && readOccasion(occasion?.rest ?? "")),
+    sentAt: deadline?.at ?? null,
     dueSoonRemindedAt: instantOf(marks[`soon ${given} ${dueAt}`]),
     unacceptedRemindedAt: instantOf(marks[`unaccepted ${given}`]),
     overdueRemindedAt: instantOf(marks[`overdue ${given} ${dueAt}`]),
-    escalatedToId: leaderId,
     unacceptedEscalatedAt: instantOf(marks[`unaccepted ${given} ${leaderId}`]),
     overdueEscalatedAt: instantOf(marks[`overdue ${given} ${dueAt} ${leaderId}`]),
     formerRoomId: idOf(redo?.rest),
@@ -59,23 +51,35 @@ function readMarks(task: TaskRow, marks: Marks): Partial<TaskRow> {
   }
 }
 
-/** Turns the marks in a task's `told` into its columns, as the database's upgrade does. */
-export function withAnnouncementColumns(file: EventFile, written: AnyRows): EventFile {
-  const { tables } = file
-  const marks = new Map(
-    tables.Task.flatMap(({ id }, at) => {
-      const row = written.Task?.[at] ?? {}
-      return "needsAccepting" in row ? [] : [[id, writtenMarks.parse(row.told)] as const]
+/** What the fields of 0.6 say of the task's present owner, assignment and leading official. */
+function readAnnounced(task: TaskRow, row: AnyRow): Partial<TaskRow> {
+  const hasNewOwner = row.announcedToId !== task.ownerId
+  const at = (name: string): string | null => instantOf(String(row[name]))
+  const isGivenAnew = hasNewOwner || at("announcedAssignedAt") !== at("assignedAt")
+  const isFinished =
+    !hasNewOwner && task.status === "DONE" && (task.meetingId ?? row.announcedMeetingId) === row.announcedMeetingId
+  return {
+    sentAt: at("announcedAt"),
+    ...(isGivenAnew && { sentAt: null, dueSoonRemindedAt: null, unacceptedRemindedAt: null, overdueRemindedAt: null }),
+    ...((isGivenAnew || row.escalatedToId !== task.leaderId) && {
+      unacceptedEscalatedAt: null,
+      overdueEscalatedAt: null,
     }),
-  )
+    ...(hasNewOwner && { formerRoomId: null, formerDoneAt: null, movedAfterFinishAt: null }),
+    ...(isFinished && { doneForStart: at("announcedMeetingStart"), doneForRoomId: idOf(row.announcedRoomId) }),
+  }
+}
+
+/** Gives each task the marks that the database's upgrade gives. */
+export function withTaskMarks(file: EventFile, written: AnyRows): EventFile {
+  const { tables } = file
   const needsAccepting = Object(tables.Event[0]?.settings).eventType !== "ordinary"
-  const Task = tables.Task.map((task) => {
-    const own = marks.get(task.id)
-    return own ? { ...task, ...readMarks(task, own), needsAccepting } : task
+  const Task = tables.Task.map((task, at) => {
+    const row = written.Task?.[at] ?? {}
+    if ("announcedToId" in row) return { ...task, ...readAnnounced(task, row) }
+    return "needsAccepting" in row
+      ? task
+      : { ...task, ...readMarks(task, writtenMarks.parse(row.told)), needsAccepting }
   })
-  const TaskHelper = tables.TaskHelper.map((helper) => ({
-    ...helper,
-    announcedAt: helper.announcedAt ?? instantOf(marks.get(helper.taskId)?.[`with ${helper.participationId}`]),
-  }))
-  return { ...file, tables: { ...tables, Task, TaskHelper } }
+  return { ...file, tables: { ...tables, Task } }
 }

@@ -8,10 +8,14 @@ import { withFreeSeating } from "./free-seating"
 import { withJoiningDetails } from "./joining-details"
 import { withOpeningMark } from "./opening"
 import { withoutListLabels } from "./sign-up-lists"
-import { withAnnouncementColumns } from "./task-marks"
+import { withTaskMarks } from "./task-marks"
 
 /** By table, the fields that earlier releases wrote and today's schema refuses. */
-const RETIRED: Readonly<Record<string, readonly string[]>> = { Task: ["told"] }
+const RETIRED: Readonly<Record<string, readonly string[]>> = {
+  Task: `told escalatedToId announcedToId announcedAssignedAt announcedAt announcedStartsAt announcedDueAt announcedCalledOff
+    announcedMeetingId announcedMeetingStart announcedRoomId announcedFirstDay`.split(/\s+/),
+  TaskHelper: ["announcedAt"],
+}
 
 /** `written`: the rows as the file has them, with their retired fields and without defaults. */
 type Step = (file: EventFile, written: AnyRows) => EventFile
@@ -23,7 +27,7 @@ const STEPS: readonly Step[] = [
   withFreeSeating,
   withOpeningMark,
   withJoiningDetails,
-  withAnnouncementColumns,
+  withTaskMarks,
   withAbsentDays,
   withoutListLabels,
   markMissingStates,
