@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { decidePresence } from "@/lib/core/leave/store/decide"
 import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
+import { NO_STATE } from "@/lib/core/meeting-state/schema"
 import { moveMeetings } from "@/lib/core/meetings/store/move"
 import { leaveFields } from "@/lib/core/presence/schema"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -13,6 +14,7 @@ import { loadOwnSheet } from "@/lib/session/tasks/queries/own-sheet"
 import { loadTaskStates } from "@/lib/session/tasks/queries/task-states"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { countUnpublished, listChanges } from "@/lib/workflows/review/queries/changes"
 import { previewInput } from "@/lib/workflows/review/schema"
@@ -213,7 +215,10 @@ test("the owner of a task hears a meeting's new time only when it is published",
   const heard = async () => {
     await remindOfTasks(NOW)
     const sheet = await loadOwnSheet({ kind: "delegate", eventId, participationId, name: "周海燕" })
-    const { dueAt, meetingStart } = sheet.find(({ kind }) => kind === "MATERIALS")
+    const { id, dueAt, meetingStart } = sheet.find(({ kind }) => kind === "MATERIALS")
+    const reader = { eventId, participationId, now: toMinutes(NOW), meetings: [], stateOf: () => NO_STATE }
+    const onHome = (await linesOfPerson(reader, ["tasks"])).find(({ work }) => work?.id === id)
+    expect(onHome.at).toBe(toMinutes(new Date(dueAt)))
     return [new Date(dueAt), meetingStart, await db().handMessage.count({ where: { participationId, kind: "task" } })]
   }
   const before = await heard()
