@@ -20,6 +20,7 @@ import { withoutPastChanges } from "@/lib/session/itineraries/rules/diff"
 import { type OwnDays, ownDays } from "@/lib/session/itineraries/rules/own-days"
 import type { Change } from "@/lib/session/itineraries/schema"
 import { linesOfHolder, linesOfPerson, OF_EVENT } from "@/lib/workflows/personal-page/queries"
+import { loadWholeSchedules } from "@/lib/workflows/personal-page/queries/schedule"
 import { isToDo, type NounLine } from "@/lib/workflows/personal-page/rules"
 import type { Holder } from "@/lib/workflows/personal-page/store"
 
@@ -75,7 +76,8 @@ export async function ownEvent(link: string, locale: Locale, now: Date, nouns?: 
   const { eventId, participationId } = delegate
   const stateOf = await meetingStates({ eventId })
   const cameTo = await meetingsCameTo(participationId, stateOf)
-  const [part, leave] = await Promise.all([ownPart(delegate, cameTo), ownRequests(delegate)])
+  const schedule = (await loadWholeSchedules([participationId], now, nouns)).get(participationId)
+  const [part, leave] = await Promise.all([ownPart(delegate, cameTo, schedule?.sessions), ownRequests(delegate)])
   if (!part) return null
   const { zone } = part.event
   const own = ownDays([...part.entries, ...(part.programme ?? [])], zone, now, stateOf)
@@ -93,7 +95,8 @@ export async function ownEvent(link: string, locale: Locale, now: Date, nouns?: 
     stateOf,
   }
   const reader = { address: `/p/${link}`, locale, zone, now }
-  const lines = nouns?.length === 0 ? [] : (await linesOfPerson(person, nouns)).map((line) => worded(line, reader))
+  const lines =
+    nouns?.length === 0 ? [] : (await linesOfPerson(person, nouns, schedule)).map((line) => worded(line, reader))
   const changes = withoutPastChanges(await changesSince(delegate, part, delegate.seenVersion), part.entries, now)
   const kinds = part.version ? await publishedKinds(delegate, part.version.id) : new Map<string, string>()
   return { ...own, link, delegate, part, stateOf, cameTo, kinds, repliesAsStaff, leave, changes, lines }

@@ -1,4 +1,5 @@
 import type { Sentence } from "@/lib/kernel/sentence"
+import type { PersonLine } from "./person-lines"
 
 /** Something that has been arranged for a person and is not over: a ride, a bed, a meal. */
 export type Arrangement = {
@@ -19,4 +20,8 @@ export type Arrangement = {
   readonly isRole?: boolean
   /** The key of the arrangement that it details, such as the bus of a rider. Only late changes tell it, and only while that one holds. */
   readonly detailOf?: string
+  /** How the personal page shows it. It is neither compared nor stored. */
+  readonly line?: PersonLine
+  /** It is only shown, and no message tells it. */
+  readonly isSilent?: boolean
 }

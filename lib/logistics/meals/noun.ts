@@ -18,7 +18,7 @@ export const meals = {
       answeredBy: ["counts"],
     },
     { kinds: ["regrouped"], answeredBy: ["waves"] },
-    { kinds: ["regrouped"], followedBy: "lib/logistics/meals/queries/person-lines.ts" },
+    { kinds: ["regrouped"], followedBy: "lib/logistics/meals/queries/arrangements.ts" },
     { kinds: ["moved"], answeredBy: ["days"] },
     { kinds: ["eventDays"], answeredBy: ["lastMeals"] },
     { kinds: [...AWAY, "added", "removed", "regrouped", ...PLACED, "cancelled"], namedBy: ["meal_order_changed"] },

@@ -19,22 +19,27 @@ import type { PublishedNow } from "@/lib/session/itineraries/schema/published-no
 import { LINK_CARDS } from "@/lib/workflows/nouns/answers/link-cards"
 import { PERSON_LINES } from "@/lib/workflows/nouns/answers/person-lines"
 import { loadHomeNews } from "@/lib/workflows/publishing/queries/home-news"
+import { loadWholeSchedules, SHOWN_NOUNS, stampsOf, type WholeSchedule } from "./queries/schedule"
 import { LATER_DATES_STATE, withLaterDates } from "./queries/series"
-import { agendaFor, type NounLine } from "./rules"
+import { agendaFor, linesOfArrangements, type NounLine } from "./rules"
 
-const NOUNS = Object.keys(PERSON_LINES)
+const NOUNS = [...new Set([...Object.keys(PERSON_LINES), ...SHOWN_NOUNS])]
 const OF_PERSON = NOUNS.filter((noun) => PERSON_LINES[noun]?.isOfPerson)
 /** The nouns whose lines belong to one event. */
 export const OF_EVENT = NOUNS.filter((noun) => !OF_PERSON.includes(noun))
 
 /** SQL: a JSON list with the rows of each of these nouns. */
-const rowsOf = (now: Date, nouns: readonly string[] = NOUNS): Prisma.Sql =>
+const rowsOf = (now: Date, nouns: readonly string[]): Prisma.Sql =>
   Prisma.sql`to_json(ARRAY[${Prisma.join(
     nouns.map((noun) => {
       const rows = PERSON_LINES[noun]?.rows
       return rows ? Prisma.sql`(SELECT coalesce(json_agg(own), '[]') FROM (${rows(now)}) own)` : Prisma.sql`'[]'::json`
     }),
   )}])`
+
+/** SQL: a text that changes with the lines and the arrangements of these nouns. */
+const stateOfNouns = (now: Date, nouns: readonly string[]): Prisma.Sql =>
+  Prisma.sql`(${rowsOf(now, nouns)}::text || ${stampsOf(now, nouns)}::text)`
 
 /** SQL: the `place` and the event `e` by which the nouns are asked about a person, who need have no place anywhere. */
 const outsideEvents = (personId: Prisma.Sql, zone: Zone): Prisma.Sql => Prisma.sql`
@@ -69,7 +74,7 @@ export async function currentEventIds(personId: string, now: Date): Promise<stri
 const stateOfLink = readTogether<string, { state: string }>(
   async (tx, hashes) => tx.$queryRaw`
   ${PREPARED} SELECT ask.nth::int, one.state FROM unnest((SELECT ${hashes}::text[])) WITH ORDINALITY AS ask(hash, nth), LATERAL (
-    SELECT md5(coalesce(link.language, '') || ${OWN_STATE} || ${rowsOf(clock.now())}::text) AS state
+    SELECT md5(coalesce(link.language, '') || ${OWN_STATE} || ${stateOfNouns(clock.now(), NOUNS)}) AS state
     FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId" JOIN "Event" e ON e.id = place."eventId"
     WHERE link."tokenHash" = ask.hash AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL LIMIT 1) one`,
 )
@@ -84,9 +89,9 @@ const stateOfStandingLink = readTogether<string, { state: string }>(async (tx, h
   ${PREPARED} SELECT ask.nth::int, one.state FROM unnest((SELECT ${hashes}::text[])) WITH ORDINALITY AS ask(hash, nth), LATERAL (
     SELECT md5(concat_ws('|', ARRAY(SELECT xmin FROM "OfficeSettings"), ARRAY(SELECT xmin FROM "OfficeBranding"),
       (SELECT xmin FROM "Person" WHERE id = standing."personId"),
-      (SELECT ${rowsOf(now, OF_PERSON)} FROM ${outsideEvents(Prisma.sql`standing."personId"`, "UTC")}),
+      (SELECT ${stateOfNouns(now, OF_PERSON)} FROM ${outsideEvents(Prisma.sql`standing."personId"`, "UTC")}),
       (${withLaterDates(Prisma.sql`standing."personId"`, now)}
-      SELECT ${LATER_DATES_STATE} || ARRAY(SELECT concat_ws('|', link.id, link.language, ${OWN_STATE}, ${rowsOf(now, OF_EVENT)},
+      SELECT ${LATER_DATES_STATE} || ARRAY(SELECT concat_ws('|', link.id, link.language, ${OWN_STATE}, ${stateOfNouns(now, OF_EVENT)},
           (SELECT count(*) + count("revokedAt") FROM "PersonalLink" WHERE "participationId" = place.id))
         FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
         LEFT JOIN "PersonalLink" link ON link."participationId" = place.id AND link."standingLinkId" = standing.id AND link."revokedAt" IS NULL
@@ -124,11 +129,17 @@ async function linesFrom(source: Prisma.Sql, nouns: readonly string[], person: P
   return (await Promise.all(lines)).flat()
 }
 
-/** The lines of all nouns, or of these, for one person in one event. Callers check permissions. */
-export async function linesOfPerson(known: Omit<PublishedNow, "plan">, nouns = NOUNS): Promise<NounLine[]> {
+/** The lines of all nouns, or of these, for one person in one event. `schedule`: theirs, if the caller has read it. Callers check permissions. */
+export async function linesOfPerson(
+  known: Omit<PublishedNow, "plan">,
+  nouns = NOUNS,
+  schedule?: WholeSchedule,
+): Promise<NounLine[]> {
+  const { participationId: id, now } = known
+  const { arrangements = [] } = schedule ?? (await loadWholeSchedules([id], fromMinutes(now), nouns)).get(id) ?? {}
   const plan = (await latestPublished(db(), known.eventId))?.snapshot ?? null
-  const source = Prisma.sql`"Participation" place JOIN "Event" e ON e.id = place."eventId" WHERE place.id = ${known.participationId}`
-  return linesFrom(source, nouns, { ...known, plan })
+  const source = Prisma.sql`"Participation" place JOIN "Event" e ON e.id = place."eventId" WHERE place.id = ${id}`
+  return [...(await linesFrom(source, nouns, { ...known, plan })), ...linesOfArrangements(arrangements)]
 }
 
 /** What this person may read of a meeting's published agenda. */

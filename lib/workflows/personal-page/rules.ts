@@ -1,8 +1,13 @@
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { PersonLine } from "@/lib/core/contracts/person-lines"
 import { numbered } from "@/lib/kernel/listed"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 
 export type NounLine = PersonLine & { readonly noun: string }
+
+/** The lines by which a page shows these arrangements. */
+export const linesOfArrangements = (all: readonly (Arrangement & { readonly noun: string })[]): NounLine[] =>
+  all.flatMap(({ line, noun }) => (line ? { ...line, noun } : []))
 
 type Placed = Pick<PersonLine, "at" | "section" | "urgency">
 

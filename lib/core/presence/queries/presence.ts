@@ -8,15 +8,15 @@ const ON_RECORD = { OR: [{ endedAt: null }, { decision: "APPROVED" as const }] }
 
 /**
  * Everything that keeps or has kept somebody away from a part of an event: leave, absence from the office, the dates of their place on
- * the list, mandate and death. Callers check permissions: reasons are personal.
+ * the list, mandate and death. `only`: of these participations. Callers check permissions: reasons are personal.
  */
-export async function presenceOf(eventId: string, tx: Tx = db()): Promise<Presence> {
+export async function presenceOf(eventId: string, tx: Tx = db(), only?: readonly string[]): Promise<Presence> {
   const asked = { eventId, presence: { some: { noticeId: null, answer: { not: "ATTEND" as const }, ...ON_RECORD } } }
   const rows = await tx.presence.findMany({
-    where: { participation: asked, noticeId: null, ...ON_RECORD },
+    where: { participationId: only && { in: [...only] }, participation: asked, noticeId: null, ...ON_RECORD },
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
-  return withOtherSources(tx, { eventIds: [eventId] }, rows)
+  return withOtherSources(tx, only ? { participationIds: only } : { eventIds: [eventId] }, rows)
 }
 
 /**

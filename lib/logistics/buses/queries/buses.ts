@@ -16,18 +16,28 @@ import { busTables } from "../tables"
 
 /** Those that the facts read, and those that lead them to their event. */
 const TABLES = { ...peopleTables, ...unitTables, ...busTables }
+const OWN_BUSES = {
+  Bus: `"eventId" = $1 AND ("leaderId" = ANY($2::text[]) OR id IN (SELECT "busId" FROM "BusRider" WHERE "participationId" = ANY($2::text[])
+    UNION SELECT "busId" FROM "RideChoice" WHERE "participationId" = ANY($2::text[])))`,
+}
 
 export type EventBuses = {
   readonly buses: BusFacts
   readonly context: BusContext & { readonly event: EventHead; readonly rooms: readonly RoomDto[] }
 }
 
-/** The buses of an event. `given`: its people and meetings, if not as stored. Callers check permissions. */
-export async function busesOf(event: EventHead, tx: Tx = db(), given?: EventState): Promise<EventBuses> {
+/** The buses of an event. `given`: its people and meetings, if not as stored. `only`: the buses, seats and arrivals of these people. Callers check permissions. */
+export async function busesOf(
+  event: EventHead,
+  tx: Tx = db(),
+  given?: EventState,
+  only?: readonly string[],
+): Promise<EventBuses> {
   const state = given ?? (await stateOfEvent(event.id, tx))
   const rooms = await plainRooms(tx)
-  const rows = await readEventRows(TABLES, event.id, { columns: columnsRead(TABLES, [busFacts]), tx })
-  const { buses } = busFacts.of(rows, { ...state, event, rooms, lodging: await bedsOf(event.id, tx) })
+  const columns = columnsRead(TABLES, [busFacts])
+  const rows = await readEventRows(TABLES, event.id, { columns, where: only && OWN_BUSES, only, tx })
+  const { buses } = busFacts.of(rows, { ...state, event, rooms, lodging: await bedsOf(event.id, tx, only) })
   return { buses, context: { ...state, event, rooms, hotels: buses.hotels } }
 }
 

@@ -22,13 +22,23 @@ const TABLES = { ...peopleTables, ...unitTables, ...mealTables }
 
 export type EventMeals = MealFacts & { readonly context: MealContext }
 
-/** The meals of an event. `given`: its people and meetings, if not as stored. Callers check permissions. */
-export async function mealsOf(event: EventHead, tx: Tx = db(), given?: EventState): Promise<EventMeals> {
-  const { buses, context } = await busesOf(event, tx, given)
+/**
+ * The meals of an event. `given`: its people and meetings, if not as stored. `only`: what these people eat, without the kitchen's orders,
+ * which list everybody. Callers check permissions.
+ */
+export async function mealsOf(
+  event: EventHead,
+  tx: Tx = db(),
+  given?: EventState,
+  only?: readonly string[],
+): Promise<EventMeals> {
+  const { buses, context } = await busesOf(event, tx, given, only)
   const { participants, presence, meetings, rooms } = context
-  const lodging = await lodgingOf(event, tx, { participants, presence })
+  const lodging = await lodgingOf(event, tx, { participants, presence }, only)
   const earlier = { event, participants, presence, meetings, rooms, lodging, buses, now: toMinutes(clock.now()) }
-  const rows = await readEventRows(TABLES, event.id, { columns: columnsRead(TABLES, [mealFacts]), tx })
+  const { Sitting = [], ...others } = columnsRead(TABLES, [mealFacts])
+  const columns = { ...others, Sitting: Sitting.filter((name) => !only || name !== "kitchenOrder") }
+  const rows = await readEventRows(TABLES, event.id, { columns, only, tx })
   const { meals } = mealFacts.of(rows, earlier)
   return { ...meals, context: { ...earlier, diets: meals.diets, along: meals.along } }
 }

@@ -36,11 +36,7 @@ function invitedTo(sitting: Sitting, meeting: MeetingPlan | undefined, context: 
 }
 
 /** `whoComes`, which is asked only about those who are away at some time and their substitutes: a few among thousands. */
-export function comingTo(
-  sitting: Pick<Sitting, "meetingId" | "from">,
-  ids: readonly string[],
-  answers: Presence,
-): string[] {
+function comingTo(sitting: Pick<Sitting, "meetingId" | "from">, ids: readonly string[], answers: Presence): string[] {
   const startsAt = fromMinutes(sitting.from)
   const occasion = sitting.meetingId ? { meetingId: sitting.meetingId, startsAt } : startsAt
   const presence = presenceBy(answers, startsAt)

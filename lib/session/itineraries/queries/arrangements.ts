@@ -3,6 +3,7 @@ import { routedPeople } from "@/lib/core/channels/queries"
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { EventState, Told } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
+import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData, type Sentence, sentenceText } from "@/lib/kernel/sentence"
 import { inEveryLanguage } from "@/lib/kernel/worded"
@@ -28,6 +29,8 @@ export type ScheduleReading = {
   readonly now: Date
   /** The people and their leave, if the caller has read or supposes them. */
   readonly state?: EventState
+  /** Participation ids. The work must not grow with the event, and what is returned for others may be incomplete. */
+  readonly only?: readonly string[]
 }
 export type PublishedReading = ScheduleReading & { readonly plan: PlanSnapshot }
 
@@ -44,6 +47,11 @@ type Source =
 /** What a noun adds to people's schedules. Its messages have the sentences and `mail.title`. */
 export type SchedulePart = Source & {
   readonly noun: Namespace
+  /**
+   * For a part that personal pages show: a SELECT whose rows change whenever the part of the participation `place` in the event `e`
+   * may have. Without a row, the part is not read. It runs at every request, so select few rows, by an index.
+   */
+  readonly stamp?: (now: Date) => Prisma.Sql
   /** The kind of its messages, if that is not the noun. */
   readonly messageKind?: string
   /** A first notice names it, so only the people of the published plan are told of a change. */

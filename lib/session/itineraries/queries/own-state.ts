@@ -17,3 +17,7 @@ export const OWN_STATE = Prisma.sql`concat_ws('|', link."seenVersion", link.lang
   (SELECT count(*) FROM "HeardFact" WHERE "participationId" = place.id),
   (SELECT count(*) FROM "RegisterEntry" WHERE "participationId" = place.id),
   ARRAY(SELECT xmin FROM "MeetingState" WHERE "eventId" = e.id))`
+
+/** SQL: a list that changes whenever a row of `table` that meets the condition is added, written or deleted. */
+export const rowVersions = (table: Prisma.ModelName, condition: string): Prisma.Sql =>
+  Prisma.raw(`ARRAY(SELECT xmin FROM "${table}" WHERE ${condition})::text`)

@@ -11,7 +11,7 @@ import { withPresence } from "../rules/with-presence"
 import type { ItineraryEntry } from "../schema"
 import { publishedDetails } from "./feeds/details"
 import { MASTHEAD_STATE } from "./masthead"
-import { loadSchedules } from "./schedules"
+import { loadSchedules, type Schedule } from "./schedules"
 import { planAsPublished } from "./stored-plan"
 
 export type OwnPart = {
@@ -91,9 +91,13 @@ async function loadOpenSessions(readerId: string, row: Raw): Promise<Detailed<It
 
 /**
  * A delegate's own part of the latest published version, without data of others, and with the leave they have now. Leave
- * does not hold at the meetings that they `cameTo` after all. Null: no longer listed.
+ * does not hold at the meetings that they `cameTo` after all. `known`: their schedule, if the caller has read it. Null: no longer listed.
  */
-export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<string>): Promise<OwnPart | null> {
+export async function ownPart(
+  delegate: DelegateActor,
+  cameTo?: ReadonlySet<string>,
+  known?: Schedule,
+): Promise<OwnPart | null> {
   const { participationId } = delegate
   const [row] = await db().$queryRaw<Raw[]>`
     ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, e.kind, e."bodyId", p.name, pa.category::text, pa."sessionsOnly",
@@ -110,7 +114,7 @@ export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<stri
     ) v ON true
     WHERE pa.id = ${participationId} AND e.id = ${delegate.eventId}`
   if (!row) return null
-  const schedule = (await loadSchedules(db(), row.versionId ? [participationId] : [])).get(participationId)
+  const schedule = known ?? (await loadSchedules(db(), row.versionId ? [participationId] : [])).get(participationId)
   const presence = (await presenceOfPeople([participationId]))(participationId)
   const { eventId: id, title, shortTitle, zone, startsOn, endsOn, name, category, versionId, number, publishedAt } = row
   return {

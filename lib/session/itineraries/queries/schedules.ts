@@ -17,6 +17,8 @@ export type Schedule = {
   readonly eventId: string
   readonly version: PlanKey & { readonly number: number; readonly publishedAt: Date }
   readonly entries: readonly ItineraryEntry[]
+  /** As far as it concerns the people who were asked for. */
+  readonly plan: PlanSnapshot
 }
 
 type Row = Schedule["version"] & {
@@ -67,7 +69,7 @@ export async function loadSchedules(tx: Tx, participationIds: readonly string[])
         endsAt: asInstant(row.endsAt),
       }))
       const all = withCalendarState(entries.get(participationId) ?? [], version.number, lost)
-      schedules.set(participationId, { participationId, eventId, version, entries: all })
+      schedules.set(participationId, { participationId, eventId, version, entries: all, plan })
     }
   }
   return schedules

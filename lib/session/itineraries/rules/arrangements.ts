@@ -55,10 +55,19 @@ function saysSame(
   )
 }
 
-const missingFrom = (others: readonly Arrangement[], own: readonly Arrangement[]): Arrangement[] =>
-  own.filter(
-    (item) => !others.some((other) => (other.key === item.key || other.at === item.at) && saysSame(item, other)),
-  )
+const isTold = ({ isSilent }: Arrangement): boolean => !isSilent
+
+export const withoutSilent = (all: Arrangements): Arrangements =>
+  new Map(Array.from(all, ([id, own]) => [id, own.filter(isTold)]))
+
+/** Differences are stored, so they have only what a message needs. */
+const asTold = ({ line: _line, isSilent: _isSilent, ...rest }: Arrangement): Arrangement => rest
+
+function missingFrom(others: readonly Arrangement[], own: readonly Arrangement[]): Arrangement[] {
+  const tells = (item: Arrangement, other: Arrangement): boolean =>
+    isTold(other) && (other.key === item.key || other.at === item.at) && saysSame(item, other)
+  return own.filter((item) => isTold(item) && !others.some((other) => tells(item, other))).map(asTold)
+}
 
 const appliesAmong = (all: readonly Arrangement[] | undefined, { detailOf }: Arrangement): boolean =>
   !detailOf || (all ?? []).some(({ key }) => key === detailOf)

@@ -16,7 +16,6 @@ import * as followUp from "@/lib/follow-up/follow-up/queries/person-lines"
 import * as minutes from "@/lib/follow-up/minutes/queries/person-lines"
 import * as buses from "@/lib/logistics/buses/queries/person-lines"
 import * as lodging from "@/lib/logistics/lodging/store/person-lines"
-import * as meals from "@/lib/logistics/meals/queries/person-lines"
 import * as visits from "@/lib/logistics/visits/queries/person-lines"
 import * as itineraries from "@/lib/session/itineraries/queries/person-lines"
 import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
@@ -44,7 +43,6 @@ export const PERSON_LINES: ByNoun<PersonLines<PublishedNow>> = {
   materials,
   lodging,
   buses,
-  meals,
   visits,
   "follow-up": followUp,
   minutes,

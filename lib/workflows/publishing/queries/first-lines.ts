@@ -14,7 +14,7 @@ import {
   type PublishedReading,
   type ReadablePart,
 } from "@/lib/session/itineraries/queries/arrangements"
-import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
+import { type Arrangements, withoutSilent } from "@/lib/session/itineraries/rules/arrangements"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { shiftsInFirstNotice } from "@/lib/session/shifts/queries/first-notice"
 import { joiningLines, ownPartLines, roleLines } from "../rules/first-mail"
@@ -64,7 +64,11 @@ export async function firstLinesOf(
     lineOf: ReturnType<typeof differenceWords>
   }[] = []
   for (const { noun, read, overview } of [shiftsInFirstNotice, ...(await arrangedInUse(tx))])
-    nouns.push({ overview, arrangements: await read(reading), lineOf: differenceWords(noun, event.zone) })
+    nouns.push({
+      overview,
+      arrangements: withoutSilent(await read(reading)),
+      lineOf: differenceWords(noun, event.zone),
+    })
   const ownOf = (all: Arrangements, id: string): Arrangement[] =>
     (all.get(id) ?? []).filter(({ detailOf }) => !detailOf)
   const meetingRoles = roleLines(plan, now, assemblyOf(event))

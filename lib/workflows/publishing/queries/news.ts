@@ -26,6 +26,7 @@ import {
   differencesFromHeard,
   type HeardArrangement,
   type HeardArrangements,
+  withoutSilent,
 } from "@/lib/session/itineraries/rules/arrangements"
 import type { VersionStep } from "../rules/addressees"
 import { occasionForLeave } from "../rules/leave"
@@ -51,7 +52,7 @@ async function withoutImpliedLosses(
 ): Promise<Map<string, Difference[]>> {
   const isLoss = ({ news, isRole }: Difference): boolean => news === "lost" && !isRole
   if (![...all.values()].some((own) => own.some(isLoss))) return all
-  const presence = await presenceOf(event.id, tx)
+  const presence = await presenceOf(event.id, tx, [...all.keys()])
   const isImplied = (id: string, found: Difference): boolean =>
     isLoss(found) && absentOf([id], presence, occasionForLeave(found, plan)).length > 0
   return new Map(Array.from(all, ([id, own]) => [id, own.filter((found) => !isImplied(id, found))]))
@@ -66,13 +67,13 @@ async function comparePart(
 ): Promise<Map<string, Difference[]>> {
   if ("compare" in part) return part.compare(reading, heard)
   const { plan, now } = reading
-  const present = await part.read(reading, new Set([...heard.values()].flatMap((own) => [...own.keys()])))
+  // A group's text has to be true for everybody who reads it.
+  const forGroup = heard.size > 1 || isWithFirstNotice ? part.forGroup : undefined
+  const keys = new Set([...heard.values()].flatMap((own) => [...own.keys()]))
+  const present = withoutSilent(await part.read({ ...reading, only: forGroup ? undefined : [...heard.keys()] }, keys))
   const compared = withComparisons(part, differencesFromHeard(heard, present, now))
   const all = plan && part.followsMeetings ? await withoutImpliedLosses({ ...reading, plan }, compared) : compared
-  const sentences =
-    plan && (all.size > 1 || isWithFirstNotice)
-      ? part.forGroup?.({ plan, present, differences: all, isWithFirstNotice })
-      : undefined
+  const sentences = plan && forGroup?.({ plan, present, differences: all, isWithFirstNotice })
   // Somebody whose return is not yet published may skip what a group is told about their meeting.
   const excused = new Set(
     plan?.meetings.flatMap(({ id, away = [] }) => away.map(({ participationId }) => `${id} ${participationId}`)),

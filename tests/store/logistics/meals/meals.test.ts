@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { toMinutes } from "@/lib/kernel/interval"
+import { schedulePart } from "@/lib/logistics/meals/queries/arrangements"
 import { handbookParts } from "@/lib/logistics/meals/queries/handbook"
 import { mealsFor } from "@/lib/logistics/meals/queries/meals"
 import { waiting } from "@/lib/logistics/meals/queries/waiting"
@@ -11,6 +12,7 @@ import { chooseMeals, enterDiet } from "@/lib/logistics/meals/store/people"
 import { planMeals, removeSitting, saveSitting } from "@/lib/logistics/meals/store/sittings"
 import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { nextTime } from "@/lib/workflows/event-file/schema/file"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { uploadEvent } from "@/lib/workflows/event-file/store/import"
@@ -133,6 +135,13 @@ test("a sitting is planned, ordered, changed and served, and each slip gets its 
   expect([await ownLine("李龚"), await ownLine("张三")]).toEqual([
     "午餐：1月13日 周三 12:00 食堂（盒饭）",
     "午餐：1月13日 周三 12:15 食堂",
+  ])
+  const { snapshot: plan } = await latestPublished(db(), eventId)
+  const mealsAt = async (time: string) =>
+    (await schedulePart.read({ tx: db(), event, plan, now: at("2027-01-13", time) })).get(idOf("张三"))?.length
+  expect([await mealsAt("17:00"), await mealsAt("20:00")], "up to eight hours after his last meeting").toEqual([
+    1,
+    undefined,
   ])
   const [{ tables }] = await handbookParts({ event, locale: "zh-CN", readers: "DEPUTY" }, await snapshotOf(event))
   expect(tables[0].rows[1].cells.slice(0, 4)).toEqual(["1月14日 周四", "午餐", "12:00–13:00", "食堂"])

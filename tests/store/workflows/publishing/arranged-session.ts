@@ -31,9 +31,7 @@ import { chooseMeals } from "@/lib/logistics/meals/store/people"
 import { saveSitting } from "@/lib/logistics/meals/store/sittings"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
-import { PERSON_LINES } from "@/lib/workflows/nouns/answers/person-lines"
+import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { pickerOf, randomOf } from "@/tests/support/random"
 import { undoNewest } from "@/tests/support/row-steps"
 import { accepted, NOW } from "./flow"
@@ -108,25 +106,15 @@ export async function adoptBeds({ organiser, eventId }: SmallSession): Promise<n
   return promised
 }
 
-/** All that each person's page will show of beds, buses and meals from now on, and their rides and trips by plain SQL. */
+/** All that each person's page shows of beds, buses and meals, and their rides and trips by plain SQL. */
 export async function pages(eventId: string): Promise<Record<string, string[]>> {
   const now = clock.now()
-  const plan = (await latestPublished(db(), eventId)).snapshot
-  const entries = itinerariesOf(plan)
   const shown: [name: string, line: string][] = []
-  for (const noun of ["lodging", "buses", "meals"] as const) {
-    const { rows, lines } = PERSON_LINES[noun]
-    const people = await db().$queryRaw<{ id: string; name: string; found: unknown }[]>`
-      SELECT place.id, who.name, (SELECT coalesce(json_agg(own), '[]') FROM (${rows(now)}) own) AS found FROM "Participation" place
-      JOIN "Event" e ON e.id = place."eventId" JOIN "Person" who ON who.id = place."personId" WHERE e.id = ${eventId}`
-    const hours = Array.from({ length: 72 }, (_, step) => toMinutes(at(DAY, "06:00")) + 10 * step)
-    for (const { id, name, found } of people)
-      for (const minute of [toMinutes(now), ...hours.filter((hour) => hour > toMinutes(now))]) {
-        const meetings = entries.get(id).filter(({ endsAt }) => new Date(endsAt) > now)
-        // Another leader alone is not worth a message to the riders.
-        for (const { sentence } of await lines(found, { eventId, participationId: id, now: minute, plan, meetings }))
-          shown.push([name, JSON.stringify([sentence.key, { ...sentence.values, leader: "", led: "" }])])
-      }
+  for (const { id, person } of await db().participation.findMany({ where: { eventId }, include: { person: true } })) {
+    const reader = { eventId, participationId: id, now: toMinutes(now), meetings: [], stateOf: () => null }
+    // Another leader alone is not worth a message to the riders.
+    for (const { sentence } of await linesOfPerson(reader, ["lodging", "buses", "meals"]))
+      shown.push([person.name, JSON.stringify([sentence.key, { ...sentence.values, leader: "", led: "" }])])
   }
   const trips = await db().$queryRaw<{ name: string; line: string }[]>`
     WITH halt AS (

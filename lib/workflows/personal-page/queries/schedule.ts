@@ -1,0 +1,65 @@
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import { type EventHead, eventSettings } from "@/lib/core/events/schema"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { db, PREPARED } from "@/lib/platform/db"
+import { loadSchedules, type Schedule } from "@/lib/session/itineraries/queries/schedules"
+import { SCHEDULE_PARTS } from "@/lib/workflows/nouns/answers/schedule-parts"
+import { loadPartsInUse } from "@/lib/workflows/publishing/queries/schedule-parts"
+
+export type NounArrangement = Arrangement & { readonly noun: string }
+
+/** `sessions` is undefined before the event's first version. */
+export type WholeSchedule = { readonly sessions?: Schedule; readonly arrangements: readonly NounArrangement[] }
+
+/** The nouns whose parts people's own pages show. */
+export const SHOWN_NOUNS = Object.keys(SCHEDULE_PARTS).filter((noun) => SCHEDULE_PARTS[noun]?.stamp)
+
+/** SQL: the stamps of these nouns' parts for `place` in the event `e`, as a JSON object. It lacks those who have nothing there. */
+export function stampsOf(now: Date, nouns: readonly string[]): Prisma.Sql {
+  const pairs = nouns.flatMap((noun) => {
+    const stamp = SCHEDULE_PARTS[noun]?.stamp
+    return stamp ? Prisma.sql`${noun}::text, (SELECT json_agg(own)::text FROM (${stamp(now)}) own)` : []
+  })
+  return Prisma.sql`json_strip_nulls(json_build_object(${pairs.length > 0 ? Prisma.join(pairs) : Prisma.empty}))`
+}
+
+type Place = Omit<EventHead, "settings"> & {
+  readonly settings: unknown
+  readonly participationId: string
+  /** Those whom the person stands in for. Their leave may be newer than the published version. */
+  readonly principalIds: string[]
+  readonly stamps: Record<string, string>
+}
+
+/**
+ * The whole schedules of a person's participations, by id: the published sessions, and what all nouns, or these, have arranged from
+ * `now` on. Callers check permissions.
+ */
+export async function loadWholeSchedules(
+  participationIds: readonly string[],
+  now: Date,
+  nouns: readonly string[] = SHOWN_NOUNS,
+): Promise<Map<string, WholeSchedule>> {
+  const tx = db()
+  const places = await tx.$queryRaw<Place[]>`
+    ${PREPARED} SELECT e.id, e.title, e."shortTitle", e."startsOn", e."endsOn", e.zone, e."draftRevision", e.kind, e.settings,
+      place.id AS "participationId", ${stampsOf(now, nouns)} AS stamps,
+      ARRAY(SELECT "participationId" FROM "Presence" WHERE "substituteId" = place.id) AS "principalIds"
+    FROM "Participation" place JOIN "Event" e ON e.id = place."eventId" WHERE place.id = ANY(${[...participationIds]}::text[])`
+  const schedules = await loadSchedules(tx, [...participationIds, ...places.flatMap((place) => place.principalIds)])
+  const parts = await loadPartsInUse(tx)
+  const whole = new Map<string, WholeSchedule>()
+  for (const { participationId: id, principalIds: _, stamps, settings, ...head } of places) {
+    const sessions = schedules.get(id)
+    const event = { ...head, settings: eventSettings.parse(settings) }
+    const reading = { tx, event, plan: sessions?.plan, now, only: [id] }
+    const found = parts
+      .filter(({ noun }) => noun in stamps)
+      .map(async (part) => {
+        const own = "read" in part ? (await part.read(reading)).get(id) : []
+        return (own ?? []).map((arrangement) => ({ ...arrangement, noun: part.noun }))
+      })
+    whole.set(id, { sessions, arrangements: (await Promise.all(found)).flat() })
+  }
+  return whole
+}

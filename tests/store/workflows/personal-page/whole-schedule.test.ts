@@ -1,0 +1,48 @@
+import { beforeAll, expect, test } from "vitest"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { db } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { SCHEDULE_PARTS } from "@/lib/workflows/nouns/answers/schedule-parts"
+import { loadWholeSchedules, stampsOf } from "@/lib/workflows/personal-page/queries/schedule"
+import { freshDatabase } from "@/tests/support/database"
+import { statementsOf } from "@/tests/support/statements"
+import { busySession } from "../late-change/busy-session"
+import { NOW } from "../publishing/flow"
+
+freshDatabase()
+
+const NOUNS = ["meals"]
+
+let busy: Awaited<ReturnType<typeof busySession>>
+beforeAll(async () => {
+  busy = await busySession()
+})
+
+test.each(NOUNS)("a person's own reading of %s has what the reading for everybody gives them", async (noun) => {
+  const { event } = await eventFor(busy.organiser, busy.eventId)
+  const plan = (await latestPublished(db(), event.id)).snapshot
+  const all = await SCHEDULE_PARTS[noun].read({ tx: db(), event, plan, now: NOW })
+  expect(all.get(busy.id)).not.toHaveLength(0)
+  for (const { id } of await db().participation.findMany()) {
+    const { arrangements } = (await loadWholeSchedules([id], NOW, [noun])).get(id)
+    expect(arrangements).toEqual((all.get(id) ?? []).map((own) => ({ ...own, noun })))
+  }
+})
+
+test("a stamp changes with its noun's rows, and a noun without any is not read", async () => {
+  const stamps = async () => {
+    const [row] = await db().$queryRaw`SELECT ${stampsOf(NOW, NOUNS)} AS stamps
+      FROM "Participation" place JOIN "Event" e ON e.id = place."eventId" WHERE place.id = ${busy.id}`
+    return row.stamps
+  }
+  const changedBy = async (write: () => Promise<unknown>) => {
+    const before = await stamps()
+    await write()
+    const after = await stamps()
+    return NOUNS.filter((noun) => before[noun] !== after[noun])
+  }
+  expect(await changedBy(() => db().sitting.updateMany({ data: { place: "二楼" } }))).toEqual(["meals"])
+  await db().sitting.deleteMany()
+  const count = async (nouns: string[]) => (await statementsOf(() => loadWholeSchedules([busy.id], NOW, nouns))).length
+  expect(await count(NOUNS)).toBe(await count([]))
+})
