@@ -10,12 +10,12 @@ import { removeRoom, saveRooms } from "@/lib/logistics/lodging/store/hotels"
 import { saveNeed } from "@/lib/logistics/lodging/store/needs"
 import { inLodging } from "@/lib/logistics/lodging/store/open"
 import { printLodging } from "@/lib/logistics/lodging/store/paper"
-import { rows as ownRooms } from "@/lib/logistics/lodging/store/person-lines"
 import { adoptAllocation, moveGuests } from "@/lib/logistics/lodging/store/stays"
 import { writeBack, writeStays } from "@/lib/logistics/lodging/store/write"
 import { db } from "@/lib/platform/db"
 import { eventFileOf } from "@/lib/workflows/event-file/store/export"
 import { importEvent } from "@/lib/workflows/event-file/store/import"
+import { loadWholeSchedules } from "@/lib/workflows/personal-page/queries/schedule"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -80,10 +80,8 @@ test("a move keeps the nights slept in the old room, and the bill and papers fol
   expect((await read("envelopes")).match(/王伟|30\d|401/g)?.sort()).toEqual(["301", "302", "401", "401", "王伟"])
   const found = await search({ actor: organiser, event, query: "王伟", locale: "zh-CN", best: (items) => [...items] })
   expect(found.map(({ text }) => text)).toEqual(["西湖宾馆 401"])
-  const own = await db().$queryRaw`
-    SELECT own.number FROM "Participation" place JOIN "Event" e ON e.id = place."eventId",
-      LATERAL (${ownRooms?.(now)}) own WHERE place.id = ${people.王伟}`
-  expect(own).toEqual([{ number: "401" }])
+  const own = (await loadWholeSchedules([people.王伟], now, ["lodging"])).get(people.王伟)
+  expect(own.arrangements.map(({ line }) => line.sentence.values.number)).toEqual(["401"])
   expect(await db().occupancy.count({ where: { eventId, subjectKind: "BED", exclusive: true } })).toBe(5)
   const twice = { participationId: people.王伟, roomId: roomId("302"), bed: 2, sharesAs: "MALE", ...nights } as const
   await expect(db().stay.create({ data: { ...twice, arrivesOn: "2027-01-11" } })).rejects.toThrow("stay_in_one_room")

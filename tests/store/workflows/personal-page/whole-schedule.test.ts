@@ -11,7 +11,7 @@ import { NOW } from "../publishing/flow"
 
 freshDatabase()
 
-const NOUNS = ["meals"]
+const NOUNS = ["meals", "lodging"]
 
 let busy: Awaited<ReturnType<typeof busySession>>
 beforeAll(async () => {
@@ -42,7 +42,9 @@ test("a stamp changes with its noun's rows, and a noun without any is not read",
     return NOUNS.filter((noun) => before[noun] !== after[noun])
   }
   expect(await changedBy(() => db().sitting.updateMany({ data: { place: "二楼" } }))).toEqual(["meals"])
+  expect(await changedBy(() => db().hotel.updateMany({ data: { name: "西湖宾馆" } }))).toEqual(["lodging"])
   await db().sitting.deleteMany()
+  await db().stay.deleteMany()
   const count = async (nouns: string[]) => (await statementsOf(() => loadWholeSchedules([busy.id], NOW, nouns))).length
   expect(await count(NOUNS)).toBe(await count([]))
 })
