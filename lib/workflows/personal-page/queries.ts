@@ -139,7 +139,8 @@ export async function linesOfPerson(
   const { arrangements = [] } = schedule ?? (await loadWholeSchedules([id], fromMinutes(now), nouns)).get(id) ?? {}
   const plan = (await latestPublished(db(), known.eventId))?.snapshot ?? null
   const source = Prisma.sql`"Participation" place JOIN "Event" e ON e.id = place."eventId" WHERE place.id = ${id}`
-  return [...(await linesFrom(source, nouns, { ...known, plan })), ...linesOfArrangements(arrangements)]
+  const person = { ...known, plan }
+  return [...(await linesFrom(source, nouns, person)), ...linesOfArrangements(arrangements, person)]
 }
 
 /** What this person may read of a meeting's published agenda. */

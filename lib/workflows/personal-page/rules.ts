@@ -1,13 +1,25 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { PersonLine } from "@/lib/core/contracts/person-lines"
+import { familyOf } from "@/lib/core/meetings/rules/tree"
 import { numbered } from "@/lib/kernel/listed"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 
 export type NounLine = PersonLine & { readonly noun: string }
 
-/** The lines by which a page shows these arrangements. */
-export const linesOfArrangements = (all: readonly (Arrangement & { readonly noun: string })[]): NounLine[] =>
-  all.flatMap(({ line, noun }) => (line ? { ...line, noun } : []))
+/** The lines by which a page shows these arrangements. One about a meeting with parts stands with the first that the person attends. */
+export function linesOfArrangements(
+  all: readonly (Arrangement & { readonly noun: string })[],
+  { plan, meetings }: Pick<PublishedNow, "plan" | "meetings">,
+): NounLine[] {
+  const firstPartOf = (id: string): string => {
+    const family = familyOf(plan?.meetings ?? [], id)
+    return meetings.find(({ meetingId, away }) => !away && family.has(meetingId))?.meetingId ?? id
+  }
+  return all.flatMap(({ line, noun }) =>
+    line ? { ...line, noun, meetingId: line.meetingId && firstPartOf(line.meetingId) } : [],
+  )
+}
 
 type Placed = Pick<PersonLine, "at" | "section" | "urgency">
 

@@ -67,10 +67,14 @@ export const placeNames = async ({ mayPlan }: BusPageData): Promise<string[]> =>
   mayPlan ? (await db().place.findMany({ where: OPEN_PLACES, orderBy: { name: "asc" } })).map(({ name }) => name) : []
 
 /** The requests for cars of an event's pick-ups, by their keys. Callers check permissions. */
-export async function pickUpRequests(eventId: string, tx: Tx = db()): Promise<Map<string, ServedRequest>> {
+export async function pickUpRequests(
+  eventId: string,
+  tx: Tx = db(),
+  keys?: string[],
+): Promise<Map<string, ServedRequest>> {
   const requests = await servedRequests(tx, {
     originKind: PICK_UP_ORIGIN,
-    originKey: { startsWith: eventId },
+    originKey: { startsWith: eventId, in: keys },
     state: { not: "CANCELLED" },
   })
   return new Map(requests.map((request) => [request.originKey, request]))

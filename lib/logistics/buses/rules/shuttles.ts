@@ -50,11 +50,7 @@ export const isAwayFrom = (presence: Presence, id: string, meeting: Pick<Meeting
   !isHere(presence, id, heldOf(meeting))
 
 /** When a run is on the road in this direction. Null when it does not drive that way. */
-export function legTime(
-  run: Pick<BusRun, "before" | "after" | "minutes">,
-  leg: Leg,
-  meeting: Interval,
-): Interval | null {
+function legTime(run: Pick<BusRun, "before" | "after" | "minutes">, leg: Leg, meeting: Interval): Interval | null {
   const offset = leg === "out" ? run.before : run.after
   if (offset === null) return null
   const from = leg === "out" ? meeting.from - offset : meeting.to + offset

@@ -11,11 +11,12 @@ import { NOW } from "../publishing/flow"
 
 freshDatabase()
 
-const NOUNS = ["meals", "lodging"]
+const NOUNS = ["meals", "lodging", "buses"]
 
 let busy: Awaited<ReturnType<typeof busySession>>
 beforeAll(async () => {
   busy = await busySession()
+  await db().bus.updateMany({ data: { leaderId: busy.people.王伟 } })
 })
 
 test.each(NOUNS)("a person's own reading of %s has what the reading for everybody gives them", async (noun) => {
@@ -43,6 +44,8 @@ test("a stamp changes with its noun's rows, and a noun without any is not read",
   }
   expect(await changedBy(() => db().sitting.updateMany({ data: { place: "二楼" } }))).toEqual(["meals"])
   expect(await changedBy(() => db().hotel.updateMany({ data: { name: "西湖宾馆" } }))).toEqual(["lodging"])
+  expect(await changedBy(() => db().busRun.updateMany({ data: { before: 50 } }))).toEqual(["buses"])
+  await db().busRider.deleteMany()
   await db().sitting.deleteMany()
   await db().stay.deleteMany()
   const count = async (nouns: string[]) => (await statementsOf(() => loadWholeSchedules([busy.id], NOW, nouns))).length
