@@ -14,7 +14,6 @@ import * as replies from "@/lib/deputies/replies/queries/person-lines"
 import * as suggestions from "@/lib/deputies/suggestions/queries/person-lines"
 import * as followUp from "@/lib/follow-up/follow-up/queries/person-lines"
 import * as minutes from "@/lib/follow-up/minutes/queries/person-lines"
-import * as visits from "@/lib/logistics/visits/queries/person-lines"
 import * as itineraries from "@/lib/session/itineraries/queries/person-lines"
 import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import * as problems from "@/lib/session/problems/queries/person-lines"
@@ -39,7 +38,6 @@ export const PERSON_LINES: ByNoun<PersonLines<PublishedNow>> = {
   "car-accounts": carAccounts,
   veterans,
   materials,
-  visits,
   "follow-up": followUp,
   minutes,
   suggestions,

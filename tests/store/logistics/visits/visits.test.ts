@@ -113,11 +113,13 @@ test("a reception needs its letter and its approval, and once settled changes on
   expect(codeOf(await decideVisit(clerk, { ...first, approve: true }, BEFORE))).toBe("visit_not_asked")
   expect(codeOf(await decideVisit(checker, { ...first, seen: "older", approve: true }, BEFORE))).toBe("costs_changed")
   await db().person.updateMany({ where: { name: "赵春生" }, data: { email: "zhao@example.cn" } })
+  const person = { eventId, participationId: hostIds[0], now: toMinutes(BEFORE), meetings: [], stateOf: () => ({}) }
+  const ownStops = async () =>
+    (await linesOfPerson(person, ["visits"])).map(({ sentence }) => [sentence.key, sentence.values.what])
+  expect((await ownStops())[0]).toEqual(["own.planned", "座谈"])
   must("approval", await decideVisit(checker, { ...first, approve: true }, BEFORE))
   expect((await read(eventId)).visit.approval).toMatchObject({ visitors: 4, officeFen: 7 * 8050 })
-  const person = { eventId, participationId: hostIds[0], now: toMinutes(BEFORE), meetings: [], stateOf: () => ({}) }
-  const lines = (await linesOfPerson(person)).filter(({ noun }) => noun === "visits")
-  expect(lines.map(({ sentence }) => [sentence.key, sentence.values.what])).toEqual([
+  expect(await ownStops()).toEqual([
     ["own.stop", "座谈"],
     ["own.stop", "午餐"],
   ])
