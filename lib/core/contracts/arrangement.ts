@@ -1,8 +1,10 @@
+import type { Locale } from "@/lib/kernel/locale"
 import type { Sentence } from "@/lib/kernel/sentence"
+import type { IcsEntry } from "@/lib/platform/ics"
 import type { PersonLine } from "./person-lines"
 
-/** Something that has been arranged for a person and is not over: a ride, a bed, a meal. */
-export type Arrangement = {
+/** What messages compare and store of an arrangement. */
+export type ToldArrangement = {
   /** Tells it from the person's others, and stays the same when it changes. */
   readonly key: string
   /** When it begins, in minutes since the epoch. */
@@ -20,8 +22,14 @@ export type Arrangement = {
   readonly isRole?: boolean
   /** The key of the arrangement that it details, such as the bus of a rider. Only late changes tell it, and only while that one holds. */
   readonly detailOf?: string
-  /** How the personal page shows it. It is neither compared nor stored. */
+}
+
+/** Something that has been arranged for a person: a ride, a bed, a meal. It is told until it is over. */
+export type Arrangement = ToldArrangement & {
+  /** How the personal page shows it. A reading for everybody need not have it. */
   readonly line?: PersonLine
+  /** The same for the person's calendars. They also keep what is over or cancelled, which is silent and has no line. */
+  readonly calendarEntry?: (locale: Locale) => Omit<IcsEntry, "stamp">
   /** It is only shown, and no message tells it. */
   readonly isSilent?: boolean
 }

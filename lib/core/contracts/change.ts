@@ -10,7 +10,7 @@ import type { Interval } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
-import type { Arrangement } from "./arrangement"
+import type { ToldArrangement } from "./arrangement"
 
 /** A person as a change names them. */
 export type Named = { readonly id: string; readonly name: string }
@@ -131,7 +131,7 @@ export type Told = {
   readonly meetingId?: string
   /** For a line about a fact: its part, and the arrangement or version that the person had heard. The message is then worded from the present facts. */
   readonly part?: string
-  readonly heard?: Arrangement | number
+  readonly heard?: ToldArrangement | number
 }
 
 /** The transaction of a change, or of its undo. The event is locked, and the actor runs it. */

@@ -9,13 +9,14 @@ import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
 import { withPublishedDetails } from "@/lib/session/itineraries/queries/feeds/details"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { calendarOf, withEventAddress } from "@/lib/session/itineraries/templates/calendar"
-import { loadShiftEntries } from "@/lib/session/shifts/queries/own"
+import { loadOwnCalendar } from "@/lib/workflows/personal-page/queries/schedule"
 
 /** The delegate's calendar of the published version: to import once or to subscribe to. */
 export const GET = route({}, async (_request: Request, { params }: { params: Promise<{ link: string }> }) => {
   const { link } = await params
   const delegate = await delegateByToken(link, "calendar")
-  const part = delegate && (await ownPart(delegate))
+  const own = delegate && (await loadOwnCalendar(delegate.participationId, delegate.language, clock.now()))
+  const part = delegate && (await ownPart(delegate, undefined, own?.sessions))
   if (!delegate || !part) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "delegate")
   const origin = await loadLinkAddress()
@@ -24,7 +25,7 @@ export const GET = route({}, async (_request: Request, { params }: { params: Pro
     alarmMinutes: part.event.settings.notices.alarmMinutes,
     participationId: delegate.participationId,
     entries: await withPublishedDetails(part.event.id, withEventAddress(part.entries, address)),
-    shifts: await loadShiftEntries(delegate, delegate.language, clock.now()),
+    shifts: own?.entries,
     publishedAt: part.version?.publishedAt ?? new Date(0),
     url: origin ? `${origin}/p/${link}` : undefined,
     words: {

@@ -3,8 +3,8 @@ import { clock } from "@/lib/platform/clock"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { loadShiftEntries } from "@/lib/session/shifts/queries/own"
 import { loadTaskCalendar } from "@/lib/session/tasks/queries/own-sheet"
+import { loadOwnCalendar } from "@/lib/workflows/personal-page/queries/schedule"
 
 /** A task without a start stands in the calendar for so many minutes before its deadline. */
 const MINUTES = 15
@@ -35,7 +35,7 @@ export const GET = route({}, async (_: Request, { params }: { params: Promise<{ 
       },
     ]
   })
-  const shifts = await loadShiftEntries(delegate, delegate.language, clock.now())
+  const { entries: shifts } = await loadOwnCalendar(delegate.participationId, delegate.language, clock.now())
   return new Response(writeIcs(t("sheet.title", { name: delegate.name }), [...shifts, ...entries]), {
     headers: { "Content-Type": "text/calendar; charset=utf-8", "Cache-Control": "private, no-cache" },
   })

@@ -1,9 +1,9 @@
 import { z } from "zod"
-import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import type { ToldArrangement } from "@/lib/core/contracts/arrangement"
 import type { SentenceValue } from "@/lib/kernel/sentence"
 
 /** An arrangement as somebody heard it. It is stored: only add to it, with defaults. */
-export const storedArrangement: z.ZodType<Arrangement> = z.looseObject({
+export const storedArrangement: z.ZodType<ToldArrangement> = z.looseObject({
   key: z.string(),
   at: z.number(),
   until: z.number().optional(),

@@ -52,6 +52,8 @@ export type SchedulePart = Source & {
    * may have. Without a row, the part is not read. It runs at every request, so select few rows, by an index.
    */
   readonly stamp?: (now: Date) => Prisma.Sql
+  /** Its arrangements have a `calendarEntry`. */
+  readonly isInCalendar?: boolean
   /** The kind of its messages, if that is not the noun. */
   readonly messageKind?: string
   /** A first notice names it, so only the people of the published plan are told of a change. */

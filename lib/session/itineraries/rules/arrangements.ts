@@ -61,7 +61,7 @@ export const withoutSilent = (all: Arrangements): Arrangements =>
   new Map(Array.from(all, ([id, own]) => [id, own.filter(isTold)]))
 
 /** Differences are stored, so they have only what a message needs. */
-const asTold = ({ line: _line, isSilent: _isSilent, ...rest }: Arrangement): Arrangement => rest
+const asTold = ({ line: _line, calendarEntry: _entry, isSilent: _isSilent, ...rest }: Arrangement): Arrangement => rest
 
 function missingFrom(others: readonly Arrangement[], own: readonly Arrangement[]): Arrangement[] {
   const tells = (item: Arrangement, other: Arrangement): boolean =>

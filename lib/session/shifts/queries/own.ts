@@ -1,13 +1,10 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import type { Locale } from "@/lib/kernel/locale"
+import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
-import type { IcsEntry } from "@/lib/platform/ics"
-import { wordsFor } from "@/lib/platform/messages"
 import { findConflict, hasHolder, isLive, mayGiveBack, openPlaces } from "../rules/conflicts"
 import type { RotaShift } from "../schema"
-import { loadRota, loadRotaFacts, loadShifts } from "./rota"
+import { loadRota, loadRotaFacts } from "./rota"
 
 type Holder = { readonly eventId: string; readonly participationId: string }
 /** `others`: the names of the other holders. */
@@ -41,30 +38,4 @@ export async function loadOwnRota({ eventId, participationId }: Holder, now: Dat
       openPlaces(shift) > 0 && !hasHolder(shift, participationId) && !findConflict(facts, participationId, shift),
   )
   return { shifts: own, open: open.map(asOwn) }
-}
-
-/** Somebody's shifts for their calendar. One that they lose leaves it. Callers check permissions. */
-export async function loadShiftEntries(
-  { eventId, participationId }: Holder,
-  locale: Locale,
-  stamp: Date,
-): Promise<IcsEntry[]> {
-  if ((await db().shiftHolder.count({ where: { participationId } })) === 0) return []
-  const { shifts, isSent } = await loadShifts(eventId)
-  const t = wordsFor(locale, "shifts")
-  return shifts
-    .filter((shift) => isSent && hasHolder(shift, participationId))
-    .map(({ id, revision, from, to, post, place, instructions, cancelled }) => ({
-      uid: `shift-${id}@huiwu`,
-      sequence: revision,
-      start: fromMinutes(from),
-      end: fromMinutes(to),
-      stamp,
-      alarmMinutes: 30,
-      title: t("own.title", { post }),
-      place,
-      text: instructions,
-      kind: t("title"),
-      cancelled,
-    }))
 }

@@ -14,10 +14,11 @@ import { type FollowedMeetings, followedMeetings, followMeetings } from "../rule
 import { readRotaShifts } from "../rules/stored"
 import { POST_ROLE, type Rota, type RotaFacts, type RotaShift } from "../schema"
 
-/** The rota as helpers are told it. Callers check permissions. */
-export async function loadShifts(eventId: string, tx: Tx = db()): Promise<Rota> {
+/** The rota as helpers are told it, or with `only` the shifts of these people. Callers check permissions. */
+export async function loadShifts(eventId: string, tx: Tx = db(), only?: readonly string[]): Promise<Rota> {
+  const holders = only && { some: { participationId: { in: [...only] } } }
   const [rows, settings] = await Promise.all([
-    tx.dutyShift.findMany({ where: { eventId, role: POST_ROLE }, include: { holders: true } }),
+    tx.dutyShift.findMany({ where: { eventId, role: POST_ROLE, holders }, include: { holders: true } }),
     tx.rota.findUnique({ where: { eventId } }),
   ])
   return {

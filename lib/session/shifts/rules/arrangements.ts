@@ -3,19 +3,20 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { isSame } from "@/lib/kernel/same"
 import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
 import { type Arrangements, byPerson } from "@/lib/session/itineraries/rules/arrangements"
-import type { Rota } from "../schema"
+import type { Rota, RotaShift } from "../schema"
 import { isLive } from "./conflicts"
+
+export function shiftArrangement({ id, post, place, instructions, from, to }: RotaShift): Arrangement {
+  const values = { post, hours: { from, to }, place: place || "none", instructions: instructions || "none" }
+  return { key: id, at: from, until: to, isRole: true, sentence: { key: "mail.shift", values } }
+}
 
 /** The shifts that people count on, by their holders. There are none before the rota is sent. */
 export const rotaArrangements = ({ shifts, isSent }: Rota, now: Date): Arrangements =>
   byPerson(
     shifts
       .filter((shift) => isSent && isLive(shift, toMinutes(now)))
-      .map(({ id, post, place, instructions, from, to, holders }): [Arrangement, string[]] => {
-        const values = { post, hours: { from, to }, place: place || "none", instructions: instructions || "none" }
-        const arrangement = { key: id, at: from, until: to, isRole: true, sentence: { key: "mail.shift", values } }
-        return [arrangement, holders.map((holder) => holder.id)]
-      }),
+      .map((shift) => [shiftArrangement(shift), shift.holders.map(({ id }) => id)] as const),
   )
 
 /** The sentence that names a changed shift's former hours and place, if either has changed. */

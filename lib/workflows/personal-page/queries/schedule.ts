@@ -1,7 +1,9 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { type EventHead, eventSettings } from "@/lib/core/events/schema"
 import { Prisma } from "@/lib/generated/prisma/client"
+import type { Locale } from "@/lib/kernel/locale"
 import { db, PREPARED } from "@/lib/platform/db"
+import type { IcsEntry } from "@/lib/platform/ics"
 import { loadSchedules, type Schedule } from "@/lib/session/itineraries/queries/schedules"
 import { SCHEDULE_PARTS } from "@/lib/workflows/nouns/answers/schedule-parts"
 import { loadPartsInUse } from "@/lib/workflows/publishing/queries/schedule-parts"
@@ -13,6 +15,8 @@ export type WholeSchedule = { readonly sessions?: Schedule; readonly arrangement
 
 /** The nouns whose parts people's own pages show. */
 export const SHOWN_NOUNS = Object.keys(SCHEDULE_PARTS).filter((noun) => SCHEDULE_PARTS[noun]?.stamp)
+
+export const CALENDAR_NOUNS = SHOWN_NOUNS.filter((noun) => SCHEDULE_PARTS[noun]?.isInCalendar)
 
 /** SQL: the stamps of these nouns' parts for `place` in the event `e`, as a JSON object. It lacks those who have nothing there. */
 export function stampsOf(now: Date, nouns: readonly string[]): Prisma.Sql {
@@ -62,4 +66,15 @@ export async function loadWholeSchedules(
     whole.set(id, { sessions, arrangements: (await Promise.all(found)).flat() })
   }
   return whole
+}
+
+/** Somebody's sessions, and the other entries of their calendar of one event. Callers check permissions. */
+export async function loadOwnCalendar(
+  participationId: string,
+  locale: Locale,
+  now: Date,
+): Promise<{ sessions?: Schedule; entries: IcsEntry[] }> {
+  const whole = (await loadWholeSchedules([participationId], now, CALENDAR_NOUNS)).get(participationId)
+  const entries = whole?.arrangements.flatMap(({ calendarEntry }) => calendarEntry?.(locale) ?? []) ?? []
+  return { sessions: whole?.sessions, entries: entries.map((entry) => ({ ...entry, stamp: now })) }
 }

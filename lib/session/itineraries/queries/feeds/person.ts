@@ -1,20 +1,15 @@
-import { personLanguage } from "@/lib/core/accounts/store/language"
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { HOLDING } from "@/lib/schedule/bookings/schema"
-import { type Detailed, withDetails } from "../../rules/session-details"
-import { withPresence } from "../../rules/with-presence"
+import type { Detailed } from "../../rules/session-details"
 import type { ItineraryEntry } from "../../schema"
-import { loadSchedules } from "../schedules"
-import { publishedDetails } from "./details"
 import { type HandedOver, loadHandedOver } from "./handed-over"
 
-type PersonPart = {
+export type PersonPart = {
   participationId: string
   event: string
   publishedAt: Date
@@ -48,7 +43,7 @@ export type PersonFeed = {
 }
 
 /** A shift that is swapped away leaves the calendar. */
-async function officeShifts(personId: string, language: Locale): Promise<PersonBooking[]> {
+export async function officeShifts(personId: string, language: Locale): Promise<PersonBooking[]> {
   const rows = await db().dutyShift.findMany({
     where: { eventId: OFFICE_ID, holder: { personId } },
     include: { event: { select: { title: true, createdAt: true } } },
@@ -64,34 +59,6 @@ async function officeShifts(personId: string, language: Locale): Promise<PersonB
     sequence: revision,
     stamp: event.createdAt,
     cancelled: false,
-    tentative: false,
-  }))
-}
-
-/** The person's shifts on rotas that have been sent. */
-async function rotaShifts(
-  personId: string,
-  eventIds: readonly string[] | null,
-  language: Locale,
-): Promise<PersonBooking[]> {
-  const rows = await db().dutyShift.findMany({
-    where: {
-      holders: { some: { participation: { personId } } },
-      event: { id: eventIds ? { in: [...eventIds] } : undefined, rota: { sentAt: { not: null } } },
-    },
-    include: { event: { select: { createdAt: true } } },
-    orderBy: { startsAt: "desc" },
-    take: 1000,
-  })
-  return rows.map(({ id, post, place, startsAt, endsAt, revision, cancelled, event }) => ({
-    id,
-    title: wordsFor(language, "shifts")("own.title", { post }),
-    room: place,
-    from: startsAt,
-    to: endsAt,
-    sequence: revision,
-    stamp: event.createdAt,
-    cancelled,
     tentative: false,
   }))
 }
@@ -131,45 +98,4 @@ export async function loadBookingLines(
       tentative: row.status === "REQUESTED",
     }))
   return { bookings, handedOver }
-}
-
-/**
- * One person's calendar for all events: the latest published version of each, room bookings they take part in, and their shifts.
- * Confidential titles are withheld. Null when there is no such person. The link is the permission. `eventIds`:
- * of these events alone.
- */
-export async function personFeed(
-  personId: string,
-  eventIds: readonly string[] | null = null,
-): Promise<PersonFeed | null> {
-  const person = await db().person.findUnique({ where: { id: personId }, select: { name: true } })
-  if (!person) return null
-  const places = await db().participation.findMany({
-    where: { personId, eventId: eventIds ? { in: [...eventIds] } : undefined },
-    select: { id: true, event: { select: { shortTitle: true } } },
-    orderBy: { id: "asc" },
-  })
-  const schedules = await loadSchedules(
-    db(),
-    places.map(({ id }) => id),
-  )
-  const presence = await presenceOfPeople([...schedules.keys()])
-  const parts: PersonPart[] = []
-  for (const { id: participationId, event } of places) {
-    const schedule = schedules.get(participationId)
-    if (!schedule) continue
-    const { version } = schedule
-    const entries = withPresence(schedule.entries, participationId, presence(participationId))
-    parts.push({
-      participationId,
-      event: event.shortTitle,
-      publishedAt: version.publishedAt,
-      entries: withDetails(entries, await publishedDetails(version), version.number),
-    })
-  }
-  const { bookings, handedOver } = await loadBookingLines({ people: { some: { personId } } }, parts, eventIds)
-  const language = await personLanguage(personId)
-  const duty = eventIds === null || eventIds.includes(OFFICE_ID) ? await officeShifts(personId, language) : []
-  const shifts = [...duty, ...(await rotaShifts(personId, eventIds, language))]
-  return { kind: "PERSON", title: person.name, language, parts, bookings: [...bookings, ...shifts], handedOver }
 }

@@ -3,8 +3,8 @@
 import { isDeepStrictEqual } from "node:util"
 import { db } from "@/lib/platform/db"
 import { eventFeed } from "@/lib/session/itineraries/queries/feeds/event"
-import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
+import { personFeed } from "@/lib/workflows/personal-page/queries/person-feed"
 import type { Absence, Holding, Meeting, Message, Reading } from "./reading"
 
 /** `unless`: the design leaves it to a person, so it is no fault while a line with one of these codes names the person or the thing. */

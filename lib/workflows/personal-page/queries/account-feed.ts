@@ -4,8 +4,13 @@ import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { UserActor } from "@/lib/kernel/actor"
 import { readerLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
-import { loadHandedOver } from "./handed-over"
-import { loadBookingLines, type OrganisedMeeting, type PersonFeed, personFeed } from "./person"
+import { loadHandedOver } from "@/lib/session/itineraries/queries/feeds/handed-over"
+import {
+  loadBookingLines,
+  type OrganisedMeeting,
+  type PersonFeed,
+} from "@/lib/session/itineraries/queries/feeds/person"
+import { personFeed } from "./person-feed"
 
 /** The small meetings that an account runs, as they stand. One is tentative until its notice has gone out. */
 async function loadOrganised(actor: UserActor): Promise<OrganisedMeeting[]> {
