@@ -19,7 +19,13 @@ import type { PublishedNow } from "@/lib/session/itineraries/schema/published-no
 import { LINK_CARDS } from "@/lib/workflows/nouns/answers/link-cards"
 import { PERSON_LINES } from "@/lib/workflows/nouns/answers/person-lines"
 import { loadHomeNews } from "@/lib/workflows/publishing/queries/home-news"
-import { loadWholeSchedules, SHOWN_NOUNS, stampsOf, type WholeSchedule } from "./queries/schedule"
+import {
+  loadArrangementsOfPerson,
+  loadWholeSchedules,
+  SHOWN_NOUNS,
+  stampsOf,
+  type WholeSchedule,
+} from "./queries/schedule"
 import { LATER_DATES_STATE, withLaterDates } from "./queries/series"
 import { agendaFor, linesOfArrangements, type NounLine } from "./rules"
 
@@ -154,7 +160,10 @@ export async function linesOfHolder(link: OpenedLink, zone: Zone, now: Date): Pr
   if (link.personId === null) return []
   const person = { eventId: OFFICE_ID, participationId: "", now: toMinutes(now), plan: null, meetings: [] }
   const source = outsideEvents(Prisma.sql`${link.personId}::text`, zone)
-  const lines = await linesFrom(source, OF_PERSON, { ...person, stateOf: () => NO_STATE })
+  const lines = [
+    ...(await linesFrom(source, OF_PERSON, { ...person, stateOf: () => NO_STATE })),
+    ...linesOfArrangements(await loadArrangementsOfPerson(link.personId, now), person),
+  ]
   const guardOf = ({ noun, path }: NounLine): string =>
     path === "/driver" ? "car-accounts" : noun === "replies" ? "suggestions" : noun
   const closed: readonly string[] = GUARDED_NOUNS.filter((noun) => !opensNoun(link, noun))

@@ -4,7 +4,6 @@ import { driverTripOf } from "@/lib/cars/car-accounts/rules/driver"
 import { nextDoor, tickedWith } from "@/lib/cars/car-accounts/rules/phone"
 import { takeDriverEntry } from "@/lib/cars/car-accounts/store/driver"
 import { slipsPaper } from "@/lib/cars/car-accounts/templates/slips"
-import { lines as personLines, rows as personRows } from "@/lib/cars/cars/queries/person-lines"
 import { planOfDay } from "@/lib/cars/cars/queries/plan"
 import { carReaderOf } from "@/lib/cars/cars/queries/reader"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
@@ -41,6 +40,7 @@ import { saveTeam } from "@/lib/veterans/store/teams"
 import { saveVeteran } from "@/lib/veterans/store/veterans"
 import { changeWay, dispatchRound, tickSeveral } from "@/lib/veterans/store/ways"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
+import { loadArrangementsOfPerson } from "@/lib/workflows/personal-page/queries/schedule"
 import { at, carOffice, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
 import { undoNewest } from "@/tests/support/row-steps"
@@ -179,9 +179,8 @@ test("each door has its minutes, a wheelchair and an escort their seats, and onl
   ])
   expect.soft(told).toContain("在家门口上车")
   expect.soft(told).not.toContain("在和平街上车")
-  const own = await db().$queryRaw`SELECT line.* FROM (SELECT id AS "personId" FROM "Person" WHERE name = '李四') place,
-    LATERAL (${personRows(new Date(0))}) line`
-  const [next] = personLines(own, { now: 0 })
+  const rider = await db().person.findFirstOrThrow({ where: { name: "李四" } })
+  const [{ line: next }] = await loadArrangementsOfPerson(rider.id, new Date(0))
   expect(wordsFor("zh-CN", "cars")(next.brief.key, next.brief.values)).toContain("在家门口上车")
   const sheets = await sheetsOf(db(), { id: his.id })
   expect(driverTripOf(sheets[0]).stops.find(({ who }) => who === "李四")).toMatchObject({

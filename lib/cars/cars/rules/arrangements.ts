@@ -1,5 +1,7 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import type { PersonLine } from "@/lib/core/contracts/person-lines"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import type { Sentence } from "@/lib/kernel/sentence"
 import { daysLater, midnightOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import {
   type Arrangements,
@@ -80,6 +82,25 @@ function handoverFor(context: TripContext, trips: readonly PlannedTrip[], pickUp
   })
 }
 
+/** On a personal page, a ride stands above all else from 30 minutes before it. */
+export const urgencyAt = (at: number, now: number): PersonLine["urgency"] => (at - 30 <= now ? "now" : "planned")
+
+/** Stands for the place of a veteran, which is a whole street or district. The messages word it. */
+const OWN_DOOR = "ownDoor"
+
+function tripLine(key: "ride" | "drive", at: number, values: Sentence["values"], now: number): PersonLine {
+  return {
+    at,
+    section: "next",
+    urgency: urgencyAt(at, now),
+    sentence: { key: `personLines.${key}`, values: { ...values, when: { dayAndTime: at } } },
+    brief: { key: `personLines.brief.${key}`, values },
+    path: key === "drive" ? "/driver" : "/cars",
+    needsStandingLink: key === "drive",
+    button: "read",
+  }
+}
+
 function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: PlannedTrip): Shared[] {
   const broken = brokenParts(context, trips, trip)
   if (trip.to <= context.now || trip.stops.length === 0) return broken
@@ -93,14 +114,15 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
     if (!dropOff || pickUp.brokenOff || dropOff.at <= context.now) return []
     const way = { from: placeName(context, pickUp.placeId), to: placeName(context, dropOff.placeId) }
     const request = requestIn(context, pickUp.requestId)
-    // The place of a veteran is a whole street or district.
     const isAtDoor = request.originKind === PRIVATE_ORIGIN && isOwnDoor(request, pickUp)
     const key = resumed.includes(pickUp) ? "mail.resumedRide" : isAtDoor ? "mail.doorRide" : "mail.ride"
     const times = { when: { dayAndTime: pickUp.at }, arrives: { time: dropOff.at } }
     const sentence = { key, values: { ...way, ...times, vehicle, driver } }
     // Whoever sits in the car sees when it arrives.
     const minorValues = pickUp.at <= context.now ? ["arrives"] : []
-    return [[{ key: keyOf(pickUp), at: pickUp.at, until: dropOff.at, sentence, minorValues }, request.riderIds]]
+    const shown = { ...way, ...(isAtDoor && { from: OWN_DOOR }), vehicle, note: driver }
+    const line = tripLine("ride", pickUp.at, shown, context.now)
+    return [[{ key: keyOf(pickUp), at: pickUp.at, until: dropOff.at, sentence, minorValues, line }, request.riderIds]]
   })
   if (!driving || broken.length > 0) return [...rides, ...broken]
   const route = wayThrough(context, trip.stops)
@@ -118,7 +140,14 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
     ...(resumed[0] && handoverFor(context, trips, resumed[0])),
   }
   const key = resumed.length > 0 ? "mail.resumedTrip" : "mail.trip"
-  return [...rides, [{ key: trip.id, at: trip.from, until: trip.to, sentence: { key, values } }, [driving.personId]]]
+  const firstPlace = (kind: Stop["kind"]): string =>
+    placeName(context, trip.stops.find((stop) => stop.kind === kind)?.placeId ?? "")
+  const shown = { from: firstPlace("PICK_UP"), to: firstPlace("DROP_OFF"), vehicle: car?.name ?? "" }
+  const line = tripLine("drive", trip.from, shown, context.now)
+  return [
+    ...rides,
+    [{ key: trip.id, at: trip.from, until: trip.to, sentence: { key, values }, line }, [driving.personId]],
+  ]
 }
 
 /** The rides of each rider and the trips of each driver, by the id of the person. */

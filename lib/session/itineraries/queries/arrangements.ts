@@ -52,6 +52,8 @@ export type SchedulePart = Source & {
    * may have. Without a row, the part is not read. It runs at every request, so select few rows, by an index.
    */
   readonly stamp?: (now: Date) => Prisma.Sql
+  /** What pages show of a part that belongs to the person, whatever the event. They need be on no list. */
+  readonly readOfPerson?: (tx: Tx, personId: string, now: Date) => Promise<readonly Arrangement[]>
   /** Its arrangements have a `calendarEntry`. */
   readonly isInCalendar?: boolean
   /** The kind of its messages, if that is not the noun. */

@@ -3,7 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { SCHEDULE_PARTS } from "@/lib/workflows/nouns/answers/schedule-parts"
-import { loadWholeSchedules, stampsOf } from "@/lib/workflows/personal-page/queries/schedule"
+import { loadWholeSchedules, SHOWN_NOUNS, stampsOf } from "@/lib/workflows/personal-page/queries/schedule"
 import { freshDatabase } from "@/tests/support/database"
 import { statementsOf } from "@/tests/support/statements"
 import { busySession } from "../late-change/busy-session"
@@ -32,7 +32,7 @@ test.each(NOUNS)("a person's own reading of %s has what the reading for everybod
 
 test("a stamp changes with its noun's rows, and a noun without any is not read", async () => {
   const stamps = async () => {
-    const [row] = await db().$queryRaw`SELECT ${stampsOf(NOW, NOUNS)} AS stamps
+    const [row] = await db().$queryRaw`SELECT ${stampsOf(NOW, SHOWN_NOUNS)} AS stamps
       FROM "Participation" place JOIN "Event" e ON e.id = place."eventId" WHERE place.id = ${busy.id}`
     return row.stamps
   }
@@ -40,14 +40,16 @@ test("a stamp changes with its noun's rows, and a noun without any is not read",
     const before = await stamps()
     await write()
     const after = await stamps()
-    return NOUNS.filter((noun) => before[noun] !== after[noun])
+    return SHOWN_NOUNS.filter((noun) => before[noun] !== after[noun])
   }
   expect(await changedBy(() => db().sitting.updateMany({ data: { place: "二楼" } }))).toEqual(["meals"])
   expect(await changedBy(() => db().hotel.updateMany({ data: { name: "西湖宾馆" } }))).toEqual(["lodging"])
   expect(await changedBy(() => db().busRun.updateMany({ data: { before: 50 } }))).toEqual(["buses"])
+  expect(await changedBy(() => db().vehicle.updateMany({ data: { seats: 7 } }))).toEqual(["cars"])
+  await db().carRider.deleteMany()
   await db().busRider.deleteMany()
   await db().sitting.deleteMany()
   await db().stay.deleteMany()
   const count = async (nouns: string[]) => (await statementsOf(() => loadWholeSchedules([busy.id], NOW, nouns))).length
-  expect(await count(NOUNS)).toBe(await count([]))
+  expect(await count(SHOWN_NOUNS)).toBe(await count([]))
 })
