@@ -66,9 +66,21 @@ export type Shown = {
   /** Each identifies a decision with its value, whether the user has changed it or not. */
   readonly decisions: readonly string[]
   readonly isBlocked: boolean
-  /** These identify all that follows, and who is told. Replies change both. */
+  /** Identifies all that follows. Replies change it. */
   readonly consequences: string
-  readonly recipients: string
+  /** Of a first version: the id of the meeting and of the participation, for each chair and speaker. */
+  readonly stage: readonly (readonly [string, string])[]
+  readonly recipients: Recipients
+}
+
+/** Whom a version tells. They go by name, because a stand-in or a hired driver gets a new id in each preview. */
+export type Recipients = {
+  /** Identifies all of them. */
+  readonly all: string
+  /** Those whose own sessions, roles and seats stay as they are, such as helpers and drivers. */
+  readonly beyondPlan: readonly string[]
+  /** The id of the event's newest audit entry. Later replies have a higher one. */
+  readonly auditId: string
 }
 
 /** `shown`: the preview's signed `Shown`. Without a review, everything is published with the proposed decisions. */

@@ -1,4 +1,5 @@
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
 import { type FollowUp, keyOf, type Part, type PendingChange, type Shown } from "../schema"
 import type { PlanPair } from "./compare"
@@ -48,3 +49,17 @@ export const listDecisions = (followUps: readonly FollowUp[]): string[] =>
           .map(({ key, choice, ticked }) => fingerprint(JSON.stringify([followUpKey, by, key, choice?.value, ticked]))),
       ),
   )
+
+export const listStage = ({ meetings }: PlanSnapshot): Shown["stage"] =>
+  meetings
+    .filter(({ cancelled }) => !cancelled)
+    .flatMap(({ id: meetingId, chair, speak }) => [...chair, ...speak].map((id) => [meetingId, id] as const))
+
+/** The first chair or speaker whom a preview has shown and the plan lacks, with the title of their meeting. */
+export function findVacatedRole(plan: PlanSnapshot, { stage }: Shown): { name: string; title: string } | undefined {
+  const present = new Set(listStage(plan).map(String))
+  const [meetingId, participationId] = stage.find((role) => !present.has(String(role))) ?? []
+  const meeting = plan.meetings.find(({ id }) => id === meetingId)
+  const person = plan.people.find(({ id }) => id === participationId)
+  return meeting && person && { name: person.name, title: meeting.title }
+}

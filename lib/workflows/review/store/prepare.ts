@@ -22,7 +22,7 @@ import { blockersOf, changedMeetings, earlierBlockers, isLate } from "../rules/b
 import { PlanPair } from "../rules/compare"
 import { heldParts } from "../rules/dependencies"
 import { withoutHeld } from "../rules/hold-back"
-import { heldAfterReplies, keysOfPart, listDecisions } from "../rules/shown"
+import { heldAfterReplies, keysOfPart, listDecisions, listStage } from "../rules/shown"
 import { type FollowUp, keyOf, type Part, type ReviewChoices, type Shown } from "../schema"
 import { followUp } from "./follow-up"
 
@@ -34,8 +34,6 @@ export type Prepared = {
   readonly blockers: readonly JudgedFinding[]
   /** The titles of the meetings whose new seats cannot go out without the edits of their charts that are held back. */
   readonly tangled: readonly string[]
-  /** The ids of the persons whom the decisions have put on the list. They differ in each preview. */
-  readonly enlistedIds: readonly string[]
   /** What its preview shows. A version that is submitted already has none. */
   readonly contents?: Omit<Shown, "recipients">
 }
@@ -51,8 +49,8 @@ async function prepareFirst(writing: Writing): Promise<Outcome<Prepared>> {
   const proposal = { snapshot, draftRevision, lateChangeIds: await unpublishedChanges(tx, event.id) }
   const blockers = await loadBlockers(writing, event)
   const noChanges = { published: 0, included: [], held: [], decisions: [], consequences: "" }
-  const contents = { ...noChanges, draftRevision, isBlocked: blockers.length > 0 }
-  return accept({ event, proposal, followUps: [], blockers, tangled: [], enlistedIds: [], contents })
+  const contents = { ...noChanges, draftRevision, stage: listStage(snapshot), isBlocked: blockers.length > 0 }
+  return accept({ event, proposal, followUps: [], blockers, tangled: [], contents })
 }
 
 /**
@@ -82,10 +80,9 @@ export async function prepareVersion(
   const { followUps, marks, hasWritten } = followed.value
   const event = (hasWritten && (await eventFor(actor, writing.event.id, tx))?.event) || writing.event
   const plan = await readPlan(event, tx)
-  const newIds = plan.meetings.flatMap(namedIds).filter((id) => !pending.pair.people.is.has(id))
-  const hasSameRoster = newIds.length === 0 && parts.every(({ kind }) => kind !== "person")
+  const namesNobodyNew = plan.meetings.flatMap(namedIds).every((id) => pending.pair.people.is.has(id))
+  const hasSameRoster = namesNobodyNew && parts.every(({ kind }) => kind !== "person")
   const read = { ...plan, ...(hasSameRoster && pending.read && { roster: pending.read.roster }) }
-  const enlisted = newIds.length > 0 ? (await read.roster()).participants.filter(({ id }) => newIds.includes(id)) : []
   const draft = hasWritten ? planFormat.freeze(await draftPlan(tx, event, read, pending.presence)) : null
   const whole = draft ? new PlanPair(published.snapshot, draft) : pending.pair
   const lateChangeIds = (await unpublishedChanges(tx, event.id)).filter((id) => !heldKeys.has(keyOf("record", id)))
@@ -130,7 +127,6 @@ export async function prepareVersion(
     proposal,
     followUps,
     tangled,
-    enlistedIds: enlisted.map(({ personId }) => personId),
     blockers,
     contents: {
       draftRevision: writing.event.draftRevision,
@@ -138,6 +134,7 @@ export async function prepareVersion(
       included,
       held: [...heldKeys],
       decisions: listDecisions(followUps),
+      stage: [],
       isBlocked: blockers.length + tangled.length > 0,
       consequences: fingerprint(JSON.stringify([included, marks])),
     },

@@ -12,10 +12,11 @@ import { lockEventToRun } from "@/lib/workflows/publishing/store/lock"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { publish } from "@/lib/workflows/publishing/store/publish"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
+import { loadRecipients } from "../queries/recipients"
 import type { PreviewInput, ReviewPreview } from "../schema"
 import { type Prepared, prepareVersion } from "./prepare"
 import { previewMessages } from "./samples"
-import { shownOf } from "./shown"
+import { signShown } from "./shown"
 
 /** As many problems as a preview names. */
 const NAMED = 5
@@ -27,7 +28,7 @@ async function findVersion(writing: Writing, input: PreviewInput): Promise<Outco
   const { tx, actor, event, now } = writing
   const where = { eventId: event.id, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
   const open = input.ofSubmitted && (await tx.planVersion.findFirst({ where, select: { id: true } }))
-  if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], tangled: [], enlistedIds: [] })
+  if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], tangled: [] })
   const prepared = await prepareVersion(writing, input)
   if (!prepared.ok) return prepared
   const { proposal, ...trial } = prepared.value
@@ -47,13 +48,14 @@ export async function tryVersion(
   const keys = collectMessageKeys(tx)
   const found = await findVersion(writing, input)
   if (!found.ok) return found
-  const { event, versionId, followUps, blockers, tangled } = found.value
+  const { event, versionId, followUps, blockers, tangled, contents } = found.value
   if (versionId) {
     await publish(tx, actor, event, versionId, now, input.answerBy)
     await settleEntries(tx, event, now)
   }
+  const recipients = await loadRecipients(tx, event.id, versionId, addressees)
   return accept({
-    shown: shownOf(found.value, addressees),
+    shown: contents ? signShown(event.id, { ...contents, recipients }) : "",
     followUps,
     consequences: merged(consequences),
     blockers: [

@@ -13,12 +13,14 @@ import { lockEventToRun } from "@/lib/workflows/publishing/store/lock"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { type Published, publish } from "@/lib/workflows/publishing/store/publish"
 import { checkerOfEvent, goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
-import { type PublishNowInput, type Reviewed, reviewChoices } from "../schema"
+import { differsOnlyByReplies, loadRecipients } from "../queries/recipients"
+import { findVacatedRole } from "../rules/shown"
+import { type PublishNowInput, type Recipients, type Reviewed, reviewChoices } from "../schema"
 import { type Prepared, prepareVersion } from "./prepare"
-import { fingerprintRecipients, readShown } from "./shown"
+import { readShown } from "./shown"
 
-/** `recipients`: whom its preview counted, unless replies have come since. */
-type Confirmed = Prepared & { readonly recipients?: string }
+/** `recipients`: whom its preview counted. `hasReplies`: attendees have replied since. */
+type Confirmed = Prepared & { readonly recipients?: Recipients; readonly hasReplies?: boolean }
 
 function checkReady(prepared: Confirmed): Outcome<Confirmed> {
   const [title] = prepared.tangled
@@ -30,6 +32,7 @@ function checkReady(prepared: Confirmed): Outcome<Confirmed> {
 /**
  * Refuses a version with open problems, and one that is not what its review showed. Replies since the preview may change who sits
  * where and who is told, but no decision. A problem that they cause counts as if they had come just after the press.
+ * Only a first version has no later review for a chair or speaker who declines, so it is refused with `role_vacated`.
  */
 async function prepareReviewed(writing: Writing, review: Reviewed | undefined): Promise<Outcome<Confirmed>> {
   const { tx, event } = writing
@@ -45,17 +48,16 @@ async function prepareReviewed(writing: Writing, review: Reviewed | undefined): 
   const prepared = await prepareVersion(writing, review, hasReplies ? shown : undefined)
   if (!prepared.ok) return prepared
   if (!shown) return refuse({ code: "draft_changed" })
-  const { contents, blockers } = prepared.value
+  const { contents, blockers, proposal } = prepared.value
   const isAsShown =
     contents?.published === shown.published &&
     contents.decisions.every((decision) => shown.decisions.includes(decision)) &&
     (hasReplies || contents.consequences === shown.consequences)
   if (!isAsShown) return refuse({ code: "draft_changed" })
-  return checkReady(
-    hasReplies
-      ? { ...prepared.value, blockers: shown.isBlocked ? blockers : [] }
-      : { ...prepared.value, recipients: shown.recipients },
-  )
+  const vacated = findVacatedRole(proposal.snapshot, shown)
+  if (vacated) return refuse({ code: "role_vacated", ...vacated })
+  const counted = hasReplies && !shown.isBlocked ? [] : blockers
+  return checkReady({ ...prepared.value, blockers: counted, recipients: shown.recipients, hasReplies })
 }
 
 /**
@@ -104,11 +106,14 @@ export const publishDraft = (actor: Actor, input: PublishNowInput, now: Date): P
     const addressees = collectAddressees(tx)
     const prepared = await prepareReviewed({ tx, actor, event, now }, review)
     if (!prepared.ok) return prepared
-    const { proposal, recipients } = prepared.value
+    const { proposal, recipients, hasReplies } = prepared.value
     const about = isAhead ? { note: ahead, urgent: true } : { note: "" }
     const { versionId } = await writeProposal(tx, actor, prepared.value.event, { ...proposal, ...about }, now)
     const published = await publish(tx, actor, prepared.value.event, versionId, now, answerBy)
-    return recipients && recipients !== fingerprintRecipients(prepared.value, addressees)
-      ? refuse({ code: "draft_changed" })
-      : accept(published)
+    if (!recipients) return accept(published)
+    const told = await loadRecipients(tx, event.id, versionId, addressees)
+    const isAsShown =
+      told.all === recipients.all ||
+      (hasReplies && (await differsOnlyByReplies(tx, event.id, recipients, told, addressees)))
+    return isAsShown ? accept(published) : refuse({ code: "draft_changed" })
   })

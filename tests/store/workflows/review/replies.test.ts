@@ -5,6 +5,10 @@ import { leaveFields } from "@/lib/core/presence/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { saveRotaShiftInput } from "@/lib/session/shifts/schema"
+import { addHelpers } from "@/lib/session/shifts/store/helpers"
+import { addHolder } from "@/lib/session/shifts/store/holders"
+import { saveShift, sendRota } from "@/lib/session/shifts/store/shifts"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { saveRegistrationSettings } from "@/lib/workflows/registration/store/settings"
 import { listChanges } from "@/lib/workflows/review/queries/changes"
@@ -111,13 +115,46 @@ describe("after the preview", () => {
     expect([await db().planVersion.count(), await db().outboxMessage.count()]).toEqual([2, messages])
   })
 
-  test("no reply stops the first publication, which names no stand-in for a chair who has declined", async () => {
+  test("no ordinary reply stops the first publication", async () => {
     const forum = await reviewing({ isFirst: true })
     const { publish } = await forum.preview()
-    for (const [, reply] of REPLIES) await reply(forum)
+    for (const [, reply] of REPLIES.slice(0, -1)) await reply(forum)
     accepted(await publish())
-    expect((await forum.published("Keynote")).chair).toEqual([])
     expect(codeOf(await publish())).toBe("already_published")
+  })
+
+  test("a chair's no stops the first version by name, until a preview has been made without them", async () => {
+    const forum = await reviewing({ isFirst: true })
+    const { publish, propose } = await forum.preview()
+    await REPLIES.at(-1)[1](forum)
+    const refused = { ok: false, refusal: { code: "role_vacated", name: "Cy Diaz", title: "Keynote" } }
+    expect([await publish(), await propose()]).toEqual([refused, refused])
+    accepted(await (await forum.preview()).publish())
+    expect((await forum.published("Keynote")).chair).toEqual([])
+  })
+
+  test("beside replies, a shift's new holder whom the preview did not count refuses the press", async () => {
+    const forum = await reviewing()
+    const { actor, eventId } = forum
+    const hours = { from: `${THURSDAY}T13:00`, to: `${THURSDAY}T17:00` }
+    const shift = { eventId, post: "Door", needed: 2, meetingId: (await forum.meeting("Coins")).id, ...hours }
+    const [shiftId] = accepted(await saveShift(actor, saveRotaShiftInput.parse(shift), NOW)).ids
+    const personIds = [await forum.idOf("Cy Diaz"), await forum.idOf("Ann Young")]
+    const putOn = async (personId) =>
+      accepted(await addHolder(actor, { eventId, shiftId, personId, fromShiftId: null }, NOW))
+    accepted(await addHelpers(actor, { eventId, personIds, lines: "" }, NOW))
+    await putOn(personIds[0])
+    accepted(await sendRota(actor, { eventId }, NOW))
+    await forum.move("Coins")
+    const held = [`place:${(await forum.meeting("Keynote")).id}`]
+    const first = await forum.preview(held)
+    await says("Bo Chen", { answers: { Workshop: "Maps" } })(forum)
+    await putOn(personIds[1])
+    expect(codeOf(await first.publish())).toBe("draft_changed")
+    const second = await forum.preview(held)
+    await says("Bo Chen", { answers: { Workshop: "Coins" } })(forum)
+    await says("Ann Young", { reply: "DECLINED" })(forum)
+    accepted(await second.publish())
   })
 
   test("no reply stops a submission, or releases what was held back", async () => {
