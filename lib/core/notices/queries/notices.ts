@@ -1,4 +1,5 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { mayDecidePresence, mayReadPresence } from "@/lib/core/presence/policy"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -25,11 +26,15 @@ export type NoticeHead = {
   answered: number
 }
 
+/** A message about moved meetings to a congress's staff, which belongs to no notice. */
+export type StaffRound = Pick<NoticeHead, "id" | "authorName" | "createdAt" | "recipients" | "unreached">
+
 type FailedMail = { id: string; name: string; to: string; subject: string; reason: string; failedAt: Date }
 
 export type NoticeBoard = {
   event: { id: string; title: string; zone: string }
   notices: NoticeHead[]
+  toStaff: StaffRound[]
   failed: FailedMail[]
   maySend: boolean
   mayDecide: boolean
@@ -42,6 +47,18 @@ export const GIVEN_UP = {
   fallback: { isEmpty: true },
   OR: [{ lastError: null }, { lastError: { not: "stopped" } }],
 }
+
+const loadStaffRounds = (eventId: string): Promise<StaffRound[]> => db().$queryRaw`
+  WITH message AS (
+    SELECT round, "participationId" AS reader, "createdAt", "toldAt" AS "reachedAt" FROM "HandMessage"
+      WHERE kind = 'staff' AND "participationId" IN (SELECT id FROM "Participation" WHERE "eventId" = ${eventId})
+    UNION ALL SELECT round, payload->>'pageOf', "createdAt", "sentAt" FROM "OutboxMessage"
+      WHERE kind = 'staff' AND channel <> 'robot' AND payload->>'eventId' = ${eventId})
+  SELECT round AS id, coalesce(max(v."authorName"), '') AS "authorName", min(message."createdAt") AS "createdAt",
+    count(DISTINCT reader)::int AS recipients,
+    (count(DISTINCT reader) - count(DISTINCT reader) FILTER (WHERE "reachedAt" IS NOT NULL))::int AS unreached
+  FROM message LEFT JOIN "PlanVersion" v ON v.id = split_part(round, ':', 2)
+  GROUP BY round ORDER BY 3 DESC LIMIT 200`
 
 /** All notices, newest first, and the state of the outbox. Null when the actor may not see the event. */
 export async function noticeBoard(actor: Actor, eventId: string): Promise<NoticeBoard | null> {
@@ -69,6 +86,7 @@ export async function noticeBoard(actor: Actor, eventId: string): Promise<Notice
   return {
     event: { id: event.id, title: event.title, zone: event.zone },
     notices,
+    toStaff: isOfCongress(event) ? await loadStaffRounds(eventId) : [],
     maySend,
     mayDecide: mayDecidePresence(actor, membership),
     failed: failed.flatMap((row) => {

@@ -12,7 +12,8 @@ import type { Tx } from "@/lib/platform/db"
 import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
 import { asPublished } from "@/lib/session/itineraries/queries/as-held"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { type Arrangements, byPerson } from "@/lib/session/itineraries/rules/arrangements"
+import { type Arrangements, byPerson, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { ridesOf, shuttlesOf } from "../rules/shuttles"
 import type { Bus, BusRun } from "../schema"
 
@@ -79,6 +80,13 @@ export async function loadTrips(
         return [{ ...trip, sentence: { key: "mail.trip", values }, minorValues: ["event"] }, driverId ? [driverId] : []]
       }),
   )
+}
+
+/** The number of drivers whose trips differ from those under the `last` plan, if there is one. Callers check permissions. */
+export async function countDriversToTell(reading: PublishedReading, last: PlanSnapshot | null): Promise<number> {
+  const driven = await loadDrivenBuses(reading.tx, reading.event.id)
+  const before: Arrangements = last ? await loadTrips({ ...reading, plan: last }, driven) : new Map()
+  return differencesOf(before, await loadTrips(reading, driven)).size
 }
 
 /** The drivers' trips at all events, by their places on the office's list. Callers check permissions. */

@@ -9,7 +9,7 @@ import { db } from "@/lib/platform/db"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { frozenPlan, latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
-import { loadToldIds, stepOf } from "@/lib/workflows/publishing/queries/addressees"
+import { countOthersToTell, loadToldIds, stepOf } from "@/lib/workflows/publishing/queries/addressees"
 import { toldByLateChanges, withTold } from "@/lib/workflows/publishing/queries/late-told"
 import { AWAITS_LATER_CHECK } from "@/lib/workflows/publishing/queries/waiting"
 import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
@@ -95,9 +95,10 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
   const movedIds = movedBy(records)
   const cancelledIds = new Set(records.flatMap(({ days }) => days?.cancelledIds ?? []))
   const ahead = version.number === null ? null : version.note
+  const reading = { tx: db(), event: access.event, now }
   const toldIds = new Set(
     ahead === null
-      ? await toldByVersion({ tx: db(), actor, event: access.event, now }, version.id)
+      ? await toldByVersion({ ...reading, actor }, version.id)
       : (
           await db().noticeRecipient.findMany({
             where: { notice: { versionId: version.id } },
@@ -105,6 +106,7 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
           })
         ).map(({ participationId }) => participationId),
   )
+  const others = await countOthersToTell(reading, { before, after: plan }, toldIds, [version.authorId, actorId(actor)])
   const besides = plan.people.filter(
     ({ id }) =>
       records.length > 0 &&
@@ -122,7 +124,7 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
     versionId: version.id,
     number,
     changes,
-    told: toldIds.size,
+    told: toldIds.size + others,
     besides: several(besides),
     ahead,
     isUrgent: touchesSoon({ before, after: plan }, version.meetingIds, now),

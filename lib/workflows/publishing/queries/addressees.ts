@@ -5,6 +5,7 @@ import { loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
 import { loadMakerIds } from "@/lib/core/notices/queries/makers"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isSame } from "@/lib/kernel/same"
+import { countDriversToTell } from "@/lib/logistics/buses/queries/drivers"
 import { db } from "@/lib/platform/db"
 import { linesOfDifferences } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
@@ -21,6 +22,7 @@ import { loadMissedOnLeave, loadReturnLines } from "./missed-on-leave"
 import { loadPartyReplyChanges, loadPartySeatChanges, loadToldThroughParty } from "./party-lines"
 import { loadSinceRegistration } from "./registrants"
 import { loadListLines } from "./schedule-parts"
+import { loadStaffMoves } from "./staff-news"
 
 type Reading = Omit<Writing, "actor">
 
@@ -122,6 +124,19 @@ export const loadToldIds = async (
   step: VersionStep,
   madeBy: readonly string[],
 ): Promise<Set<string>> => withoutMakers(reading, (await addresseesOf(reading, step)).keys(), step.before ? madeBy : [])
+
+/** How many people a version tells beside those with `toldIds`: a congress's staff, and bus drivers. Callers check permissions. */
+export async function countOthersToTell(
+  reading: Reading,
+  { before, after }: Omit<VersionStep, "changes">,
+  toldIds: ReadonlySet<string>,
+  madeBy: readonly string[],
+): Promise<number> {
+  const published = { ...reading, plan: after }
+  const moves = (await loadStaffMoves(published, before ? [before] : [])).flat()
+  const staffIds = moves.flatMap(({ ids }) => [...ids]).filter((id) => !toldIds.has(id))
+  return (await withoutMakers(reading, staffIds, madeBy)).size + (await countDriversToTell(published, before))
+}
 
 /** How many people hear that a small meeting is called off. Callers check permissions. */
 export async function toldIfCalledOff(eventId: string): Promise<number> {

@@ -15,7 +15,7 @@ import type { Change } from "@/lib/session/itineraries/schema"
 import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
 import type { VersionStep } from "../rules/addressees"
 import { type Readiness, readinessOf } from "../rules/readiness"
-import { loadToldIds, stepOf } from "./addressees"
+import { countOthersToTell, loadToldIds, stepOf } from "./addressees"
 import { unpublishedChanges } from "./late-told"
 import { regroupedIn, whatWillFollow } from "./regrouped"
 import { loadRemovedPeople } from "./removed"
@@ -75,7 +75,9 @@ export async function publishPageData(actor: Actor, eventId: string): Promise<Pu
   const reading = { tx: db(), event, now: clock.now() }
   const following = await whatWillFollow(reading, regrouped)
   const step = await stepOf(reading, { before, after, changeIds, following: following.told })
-  const toldIds = await loadToldIds(reading, step, open ? [open.authorId, actorId(actor)] : [actorId(actor)])
+  const madeBy = open ? [open.authorId, actorId(actor)] : [actorId(actor)]
+  const toldIds = await loadToldIds(reading, step, madeBy)
+  const others = await countOthersToTell(reading, step, toldIds, madeBy)
   const removed = before ? await loadRemovedPeople(reading, before, after) : []
   return {
     event,
@@ -86,7 +88,7 @@ export async function publishPageData(actor: Actor, eventId: string): Promise<Pu
     published,
     history,
     next: compare(step, published?.number ?? null, null),
-    toTell: toldIds.size + removed.filter(({ route }) => route.length > 0).length,
+    toTell: toldIds.size + others + removed.filter(({ route }) => route.length > 0).length,
     follows: merged(following.parts),
     releases: await openReleases(eventId),
   }

@@ -6,8 +6,12 @@ import { removeRuns, saveBus, saveRuns } from "@/lib/logistics/buses/store/buses
 import { db } from "@/lib/platform/db"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { checkVersion } from "@/lib/workflows/publishing/store/check"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { previewInput } from "@/lib/workflows/review/schema"
+import { previewReview } from "@/lib/workflows/review/store/preview"
+import { publishDraft } from "@/lib/workflows/review/store/submit"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
 import { accepted, published } from "@/tests/store/workflows/publishing/flow"
@@ -63,6 +67,22 @@ test("a hired driver hears of a trip once the event is published, and then of ea
   await stop()
   expect(await toRing("许文彬")).toEqual([])
   expect(await db().person.findMany({ where: { name: "吴一凡" } })).toMatchObject([{ phone: "13900001111" }])
+})
+
+test("a hired driver is counted before publication, and does not void the preview that counts them", async () => {
+  const session = await smallSession()
+  const { organiser, eventId } = session
+  await withBus(session, HIRED)
+  const { draftRevision } = await db().event.update({
+    where: { id: eventId },
+    data: { settings: { secondCheck: false } },
+  })
+  const choices = previewInput.parse({ eventId })
+  const { shown, messages } = accepted(await previewReview(organiser, choices, now, "zh-CN"))
+  const input = { eventId, draftRevision, number: 1, answerBy: null, review: { ...choices, shown } }
+  const { toTell } = await publishPageData(organiser, eventId)
+  expect.soft([messages.people, toTell]).toEqual([6, 6])
+  accepted(await publishDraft(organiser, input, now))
 })
 
 test("a driver hears when the meeting's move is published, when it is deleted, and when that is undone", async () => {

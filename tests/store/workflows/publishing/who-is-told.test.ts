@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from "vitest"
+import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
@@ -117,6 +118,18 @@ describe.each([
     expect(moved.names).toEqual(["周海燕", "李龚", "王伟"])
     expect(moved.texts.李龚).toContain("乘车改为：1月13日 周三 14:20")
     expect(moved.staffTexts).toEqual([expect.stringContaining("代表团审议改为1月13日 周三 15:00")])
+
+    // Without the bus, she hears of a move only as a member of staff.
+    await db().bus.update({ where: { id: busIds[0] }, data: { leaderId: null } })
+    await db().meeting.update({ where: { id: debate }, data: { startsAt: at(DAY, "15:10") } })
+    expect.soft((await publishPageData(organiser, eventId)).toTell).toBe(3)
+    expect(await outcomeOf(() => published(session, clock.now()))).toMatchObject({
+      names: ["李龚", "王伟"],
+      staffTexts: [expect.stringContaining("15:10")],
+    })
+    expect((await noticeBoard(organiser, eventId)).toStaff).toContainEqual(
+      expect.objectContaining({ recipients: 1, unreached: 1 }),
+    )
 
     // Neither what is past nor who has left the list is told, or counted.
     session.now.mockReturnValue(at(DAY, "13:00"))

@@ -172,7 +172,9 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
           </Panel>
         </div>
       ) : null}
-      {board.notices.length > 0 ? <SentList eventId={eventId} zone={zone} notices={board.notices} /> : null}
+      {board.notices.length > 0 ? (
+        <SentList eventId={eventId} zone={zone} notices={board.notices} toStaff={board.toStaff} />
+      ) : null}
     </>
   )
 }
