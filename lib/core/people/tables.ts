@@ -43,7 +43,7 @@ export const peopleTables = {
     },
     {
       belongsTo: "office",
-      internal: "createdAt unlistedAt keptFor",
+      internal: "createdAt unlistedAt leftVisitAt keptFor",
       searchedWhere: `id IN (SELECT "personId" FROM "Participation" WHERE "eventId" = ANY($1))`,
     },
   ),

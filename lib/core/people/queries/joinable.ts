@@ -30,9 +30,10 @@ async function eventsWithPersonalData(tx: Tx, actor: Actor): Promise<Prisma.Even
 }
 
 const AS_GUEST: Prisma.ParticipationWhereInput = { category: "INVITED", event: { kind: "visit" } }
-/** A filter for everybody but placeholders and those who are known only as guests of a visit. */
+/** A filter for everybody but placeholders and those who are known only as present or former guests of a visit. */
 export const NO_GUEST: Prisma.PersonWhereInput = {
   isPlaceholder: false,
+  leftVisitAt: null,
   OR: [
     { participations: { none: AS_GUEST } },
     { participations: { some: { NOT: AS_GUEST } } },

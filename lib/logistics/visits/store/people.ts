@@ -4,16 +4,14 @@ import { isSlipFor } from "@/lib/core/names/rules/look-alike"
 import type { PersonValues } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant, patchParticipant } from "@/lib/core/people/store/edit"
-import { removeParticipants } from "@/lib/core/people/store/remove"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { lodgeGuest } from "@/lib/logistics/lodging/store/guest"
-import { tellLeaver } from "@/lib/session/itineraries/store/tell-differences"
-import { schedulePart } from "../queries/arrangements"
 import { readPeopleAside } from "../queries/pasted-people"
 import { MOST_VISIT_PEOPLE, SIDES, type Side } from "../schema"
 import type { addPeopleInput, editGuestInput, visitPersonInput } from "../schema/inputs"
+import { takeOffVisit } from "./leavers"
 import { refitRides } from "./logistics"
 import { inVisit, type OpenVisit } from "./open"
 import { setAttendees } from "./programme"
@@ -93,12 +91,12 @@ export const editGuest = (actor: UserActor, input: z.output<typeof editGuestInpu
   })
 
 /**
- * 更换: a new person takes a guest's place on the list and in the cars, and the guest's details are deleted. The bed passes only to
- * somebody of the same sex.
+ * 更换: a new person takes a guest's place on the list and in the cars, and the guest is taken off the visit. The bed passes only
+ * to somebody of the same sex.
  */
 export const replaceGuest = (actor: UserActor, input: z.output<typeof editGuestInput>, now: Date) =>
   inVisit(actor, input.eventId, now, async (open) => {
-    const { eventId, participationId: id, name, unit, post } = input
+    const { participationId: id, name, unit, post } = input
     const sex = input.sex || null
     const { guest, stay } = guestOf(open, id)
     if (!guest) return refuse({ code: "no_such_person" })
@@ -106,7 +104,7 @@ export const replaceGuest = (actor: UserActor, input: z.output<typeof editGuestI
       where: { id },
       select: { listNumber: true },
     })
-    const removed = await removeParticipants(open.tx, actor, { eventId, ids: [id] })
+    const removed = await takeOffVisit(open, guest)
     if (!removed.ok) return removed
     const entered = await enter(open, "guest", { ...BLANK_PERSON, groupName: "", name, unit, post, sex }, listNumber)
     if (!entered.ok || !stay || sex !== guest.sex) return entered
@@ -120,7 +118,7 @@ export const replaceGuest = (actor: UserActor, input: z.output<typeof editGuestI
     })
   })
 
-/** Takes somebody off the visit, with their part in the programme, their seat in a car, their marks and their bed. A guest's details are deleted, and anybody else is told. */
+/** Takes somebody off the visit, with their part in the programme, their seat in a car, their marks and their bed. They are told, and a guest's details are then deleted. */
 export const removeVisitPerson = (
   actor: UserActor,
   { eventId, participationId }: z.output<typeof visitPersonInput>,
@@ -135,6 +133,5 @@ export const removeVisitPerson = (
     })
     if (!refitted.ok) return refitted
     await dropMarks(open.tx, eventId, participationId)
-    await tellLeaver(open, schedulePart, person)
-    return removeParticipants(open.tx, actor, { eventId, ids: [participationId] })
+    return takeOffVisit(open, person)
   })

@@ -10,6 +10,7 @@ import { jobs as neighbours } from "@/lib/integration/neighbours/store/jobs"
 import { jobs as tokens } from "@/lib/integration/tokens/store/jobs"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { jobs as buses } from "@/lib/logistics/buses/store/jobs"
+import { jobs as visits } from "@/lib/logistics/visits/store/jobs"
 import { jobs as bookings } from "@/lib/schedule/bookings/store/jobs"
 import { jobs as invitations } from "@/lib/session/invitations/store/jobs"
 import { jobs as tasks } from "@/lib/session/tasks/store/jobs"
@@ -34,6 +35,7 @@ export const JOBS: ByNoun<readonly Job[]> = {
   veterans,
   materials,
   buses,
+  visits,
   suggestions,
   publishing,
   registration,

@@ -30,6 +30,7 @@ const TIES = [
   "imported",
   "sessionsOnly",
   "unlistedAt",
+  "leftVisitAt",
   "keptFor",
   "formerPosts",
   "isPlaceholder",

@@ -1,14 +1,23 @@
 import { expect, test } from "vitest"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { visitFor } from "@/lib/logistics/visits/queries/visit"
 import { visitMark } from "@/lib/logistics/visits/rules/approval"
-import { addPeopleInput, createVisitInput, letterInput, stopInput } from "@/lib/logistics/visits/schema/inputs"
+import {
+  addPeopleInput,
+  createVisitInput,
+  editGuestInput,
+  letterInput,
+  stopInput,
+} from "@/lib/logistics/visits/schema/inputs"
 import { askApproval, enterPaperApproval, withdrawApproval } from "@/lib/logistics/visits/store/approval"
 import { saveLetter } from "@/lib/logistics/visits/store/letter"
-import { addVisitPeople, removeVisitPerson } from "@/lib/logistics/visits/store/people"
+import { addVisitPeople, removeVisitPerson, replaceGuest } from "@/lib/logistics/visits/store/people"
 import { saveStop } from "@/lib/logistics/visits/store/programme"
 import { createVisit } from "@/lib/logistics/visits/store/visit"
 import { db } from "@/lib/platform/db"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { JOBS } from "@/lib/workflows/nouns/answers/jobs"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { tellEverybody, waitingLines } from "@/tests/support/untold"
@@ -73,11 +82,34 @@ test("a removed host hears that the stop is off as they knew it, unless they are
 })
 
 test("somebody who never heard of the visit is removed without a message or a trace", async () => {
-  const { toRing, remove } = await reception()
+  const { visit, toRing, remove } = await reception()
   await remove()
   expect(Object.keys(await toRing())).toEqual(["顾明远"])
-  expect(await db().person.count({ where: { name: "王建国" } })).toBe(0)
+  await remove((await visit()).visitors[0].id)
+  expect(await toRing()).toEqual({})
+  expect(await db().person.count({ where: { name: { in: ["王建国", "顾明远"] } } })).toBe(0)
 })
+
+test.each(["removed and rung", "replaced and never reached"])(
+  "a guest who is %s is on the list to ring but in no directory, and is then deleted",
+  async (fate) => {
+    const { clerk, eventId, visit, toRing, remove } = await reception()
+    await tellEverybody(now)
+    const [{ id: participationId, personId }] = (await visit()).visitors
+    const other = editGuestInput.parse({ eventId, participationId, name: "叶文清", sex: "", unit: "", post: "" })
+    if (fate === "removed and rung") await remove(participationId)
+    else accepted(await replaceGuest(clerk, other, now))
+    expect((await toRing()).顾明远).toEqual(talk("无须参加", "09:00"))
+    expect(await db().person.count({ where: { id: personId, AND: await joinablePersons(db(), THE_PROGRAM) } })).toBe(0)
+    const isKeptAt = async (at: Date): Promise<boolean> => {
+      for (const job of JOBS.visits) await job.run(at)
+      return (await db().person.count({ where: { id: personId } })) > 0
+    }
+    expect(await isKeptAt(now)).toBe(true)
+    if (fate === "removed and rung") await tellEverybody(now)
+    expect(await isKeptAt(fate === "removed and rung" ? now : new Date(`${DAY}T11:01+08:00`))).toBe(false)
+  },
+)
 
 test("the programme stands while a larger party is approved anew, and falls with a withdrawn approval", async () => {
   const { clerk, eventId, add, saveTalk, toRing } = await reception()
