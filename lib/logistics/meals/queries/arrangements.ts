@@ -54,7 +54,7 @@ function servingsAt(
   })
 }
 
-/** The meals of each person whose meetings are not long over, at the time of the wave of their published delegation. */
+/** The meals of each person whose meetings are not long over, by their published category and the wave of their published delegation. */
 export const schedulePart: ReadablePart = {
   noun: "meals",
   isInFirstNotice: true,
@@ -75,7 +75,13 @@ export const schedulePart: ReadablePart = {
       SELECT id, CASE WHEN style <> 'packed' THEN "kitchenOrder" -> 'packed' END AS packed FROM "Sitting" WHERE "eventId" = ${event.id}`
     if (orders.length === 0) return new Map()
     const { plan = reading.plan, state, only } = await narrowReading(reading)
-    const { sittings } = await mealsOf(event, tx, await asPublished(tx, plan, state), only)
+    const published = await asPublished(tx, plan, state)
+    const categories = new Map(plan.people.map(({ id, category }) => [id, category]))
+    const participants = published.participants.map((own) => ({
+      ...own,
+      category: categories.get(own.id) ?? own.category,
+    }))
+    const { sittings } = await mealsOf(event, tx, { ...published, participants }, only)
     const minute = toMinutes(now)
     const leavesAt = new Map<string, number>()
     for (const { cancelled, endsAt, attend, chair, speak, serve } of plan.meetings) {

@@ -34,12 +34,14 @@ const timetableOf = ({ meetings, rooms }: PlanSnapshot): object =>
     ]),
   )
 
-/** The buses and meals that follow a meeting which is added, moved or cancelled, or a person's new delegation. Callers check permissions. */
+/** The buses and meals that follow a meeting which is added, moved or cancelled, or a person's new delegation or category. Callers check permissions. */
 async function movedWithMeetings(reading: Reading, before: PlanSnapshot, after: PlanSnapshot): Promise<Told[]> {
-  const groups = new Map(before.people.map(({ id, groupId }) => [id, groupId]))
-  const staying = after.people.filter(({ id }) => groups.has(id))
-  if (staying.every(({ id, groupId }) => groups.get(id) === groupId) && isSame(timetableOf(before), timetableOf(after)))
-    return []
+  const were = new Map(before.people.map((person) => [person.id, person]))
+  const staying = after.people.filter(({ id }) => were.has(id))
+  const hasSamePeople = staying.every(
+    ({ id, groupId, category }) => were.get(id)?.groupId === groupId && were.get(id)?.category === category,
+  )
+  if (hasSamePeople && isSame(timetableOf(before), timetableOf(after))) return []
   const known = new Set(staying.map(({ id }) => id))
   const lines: Told[][] = []
   for (const { noun, read, followsMeetings } of await arrangedInUse(reading.tx)) {
