@@ -4,11 +4,11 @@ import { db } from "@/lib/platform/db"
 import { type KeptRows, keepRows } from "@/tests/support/actions/kept-world"
 import { freshDatabase } from "@/tests/support/database"
 import { forgetDatabase } from "@/tests/support/forget-database"
-import { KINDS, POSTS, TASK } from "./week/cast"
+import { KINDS, POSTS, ROLE_KINDS, TASK } from "./week/cast"
 import { readLinks } from "./week/links"
 import { makeOffice, type Office } from "./week/office"
 import { Oracle } from "./week/oracle"
-import { BEFORE_SESSION, ROTA_TOUR, SECOND_DAYS, shorten, stepsOf, UNTOLD_BEFORE_LEAVE } from "./week/seeds"
+import { BEFORE_SESSION, ROLE_TOUR, ROTA_TOUR, SECOND_DAYS, shorten, stepsOf, UNTOLD_BEFORE_LEAVE } from "./week/seeds"
 import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
 
 freshDatabase()
@@ -58,7 +58,7 @@ it("can take every step, understands sentences of every kind, and finds no fault
   const week = await startWeek()
   const taken = new Set<string>()
   for (const step of BEFORE_SESSION) if ((await week.take(step)) !== null) taken.add(step[0])
-  const later = [...Object.values(SECOND_DAYS), ROTA_TOUR].flatMap((steps) => steps.map(([name]) => name))
+  const later = [...Object.values(SECOND_DAYS), ROTA_TOUR, ROLE_TOUR].flatMap((steps) => steps.map(([name]) => name))
   expect(new Set([...taken, ...later])).toEqual(new Set(STEP_NAMES))
   expect([...week.oracle.kindsRead]).toEqual(expect.arrayContaining([...KINDS]))
   expect([...new Set(week.oracle.faults.map(({ rule, detail }) => `${rule}: ${detail}`))]).toEqual([])
@@ -74,6 +74,16 @@ it("helpers know their shifts after every kind of change, and hear nothing of a 
   const { faults, taken, log } = await live(ROTA_TOUR)
   expect(faults, log.join("\n")).toEqual([])
   expect(taken).toEqual(ROTA_TOUR)
+})
+
+it("speakers, voters, drivers, hosts and guests know their part after every kind of change", async () => {
+  const week = await startWeek()
+  const log: string[] = []
+  for (const step of ROLE_TOUR) log.push(`${step[0]} (${await week.take(step)})`)
+  const faults = new Set(week.oracle.faults.map(({ rule, detail }) => `${rule}: ${detail}`))
+  expect([...faults], [...log, ...week.oracle.lastTexts()].join("\n")).toEqual([])
+  expect(log.filter((line) => line.endsWith("(null)"))).toEqual([])
+  expect([...week.oracle.kindsRead]).toEqual(expect.arrayContaining([...ROLE_KINDS]))
 })
 
 it.each([1, 3])("a change that still waited when leave began is told on return (seed %i)", async (seed) => {

@@ -6,6 +6,11 @@ export const DELEGATIONS = ["城关镇代表团", "南坪镇代表团"]
 export const DEPUTIES = ["赵建国", "钱秀英", "孙志强", "李海燕", "周文博", "吴丽华", "郑国庆", "王守业", "冯雪梅"]
 export const STAFF = ["陈晓东", "褚月娥", "卫长青"]
 export const PEOPLE = [...DEPUTIES, ...STAFF]
+/** One of them drives the first bus. They are on no list of the session. */
+export const DRIVERS = ["杨保国", "朱永康"]
+export const GUEST = "顾明远"
+/** Everybody whose messages are read. */
+export const READERS = [...PEOPLE, ...DRIVERS, GUEST]
 /** A deputy who joins during the week. Nobody reads his messages. */
 export const NEWCOMER = "沈新民"
 /** He owns the key tasks and moves the place cards. Nobody reads his messages. */
@@ -14,8 +19,14 @@ export const WITH_MAIL = ["孙志强", "吴丽华", "冯雪梅", "卫长青"]
 /** Most changes hit these three. */
 export const UNLUCKY = DEPUTIES.slice(0, 3)
 
-/** He chairs his delegation's debate. */
+/** He chairs his delegation's debate and the closing plenary. */
 export const CHAIR = DEPUTIES[7]
+/** Two of them speak at the closing plenary. */
+export const SPEAKERS = [DEPUTIES[3], DEPUTIES[5], DEPUTIES[4]]
+/** They may become observers, who have no vote. */
+export const DEMOTABLE = [DEPUTIES[6], DEPUTIES[8]]
+/** They may receive the guest. */
+export const HOSTS = [STAFF[1], STAFF[2], DEPUTIES[6]]
 
 export const HALL = "大礼堂"
 export const ROOMS = ["牡丹厅", "芙蓉厅", "海棠厅", "玉兰厅"]
@@ -34,6 +45,12 @@ export const POSTS = ["签到台", "存衣处", "会场引导"]
 export const POST_PLACES = ["迎宾廊", "候车亭"]
 export const HELPERS = [...STAFF, ...UNLUCKY]
 export const TASK = "调试音响"
+/** The visit's only stop. */
+export const STOP = "参观基地"
+export const STOP_PLACES = ["苹果园", "茶叶园"]
+export const VOTE = "vote"
+/** The key of the fact that somebody chairs or speaks at the closing plenary. Only those who do have such facts. */
+export const stageKey = (name: string): string => `stage ${name} at ${PLENARIES[1]}`
 /** When a ride is to arrive. That may be at any minute. */
 export const ARRIVAL = "arrival by car"
 
@@ -60,19 +77,22 @@ export const STARTS: Readonly<Record<string, string>> = {
   会场引导: "14:04",
   调试音响: "17:22",
   car: "15:25",
+  参观基地: "10:17",
 }
 export const MEETING_MINUTES = 51
 export const BUS_RUN = { before: 28, after: 2, minutes: 10 }
 
 export const KINDS = ["meeting", "seat", "bed", "bus", "meal", "shift", "post", "task", "car", "arrival"] as const
-export type Kind = (typeof KINDS)[number]
+export const ROLE_KINDS = ["stage", "vote", "stop"] as const
+export type Kind = (typeof KINDS | typeof ROLE_KINDS)[number]
 
-/** A key is one of `STARTS`, "bed", `ARRIVAL`, or "seat at <meeting>". */
+/** A key is one of `STARTS`, "bed", `ARRIVAL`, `VOTE`, a `stageKey`, or "seat at <meeting>". */
 export function kindOf(key: string): Kind {
   if (MEETINGS.includes(key)) return "meeting"
   if (MEALS.includes(key)) return "meal"
   if (SHIFTS.includes(key)) return "shift"
   if (POSTS.includes(key)) return "post"
+  if (key === STOP) return "stop"
   return key === TASK ? "task" : (key.split(" ")[0] as Kind)
 }
 

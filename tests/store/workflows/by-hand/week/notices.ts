@@ -13,14 +13,14 @@ import { tickLines } from "@/lib/workflows/by-hand/store/tick"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { remindOfShifts, remindOfTasks } from "@/tests/support/reminders"
 import { accepted } from "../../publishing/flow"
-import { CARETAKER, type Message, PEOPLE } from "./cast"
+import { CARETAKER, type Message, PEOPLE, READERS } from "./cast"
 import type { Office } from "./office"
 
 /** A text on the clerk's screen. `target`: what its buttons send, also after the screen has become stale. */
 export type Waiting = Message & { readonly target: { readonly round: string; readonly participationId?: string } }
 
 const namesOf = (lines: readonly { name: string }[]): string[] =>
-  PEOPLE.filter((name) => lines.some((line) => line.name === name))
+  READERS.filter((name) => lines.some((line) => line.name === name))
 
 /** The caretaker hears news for staff at once. Otherwise the staff's group would read sentences that only he needs. */
 async function loadMatters({ admin }: Office): Promise<readonly Matter[]> {

@@ -15,6 +15,14 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { saveRoomsInput } from "@/lib/logistics/lodging/schema/inputs"
 import { saveHotel, saveRooms } from "@/lib/logistics/lodging/store/hotels"
 import { saveGroupNeed } from "@/lib/logistics/lodging/store/needs"
+import { visitFor } from "@/lib/logistics/visits/queries/visit"
+import { visitMark } from "@/lib/logistics/visits/rules/approval"
+import { addPeopleInput, createVisitInput, letterInput, stopInput } from "@/lib/logistics/visits/schema/inputs"
+import { enterPaperApproval } from "@/lib/logistics/visits/store/approval"
+import { saveLetter } from "@/lib/logistics/visits/store/letter"
+import { addVisitPeople } from "@/lib/logistics/visits/store/people"
+import { saveStop } from "@/lib/logistics/visits/store/programme"
+import { createVisit } from "@/lib/logistics/visits/store/visit"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
@@ -30,7 +38,7 @@ import { accepted } from "../../publishing/flow"
 import { at } from "../../publishing/session"
 import * as cast from "./cast"
 
-/** `ids`: of participations, meetings, rooms, buses, meals, shifts and places, by their names. `admin` sees every list of notices. */
+/** `ids`: of participations, meetings, rooms, buses, meals, shifts and places, by their names, and of the `visit`. `admin` sees every list of notices. */
 export type Office = Session & {
   readonly admin: UserActor
   readonly ids: Record<string, string>
@@ -51,6 +59,12 @@ async function addPeople({ eventId, ids, personIds }: Office): Promise<void> {
     personIds[name] = personId
   }
 }
+
+/** The closing plenary's chair and these speakers, as its form sends them. */
+export const stageOf = (ids: Office["ids"], speakers: readonly string[]) => [
+  { role: "CHAIR" as const, participationId: ids[cast.CHAIR] },
+  ...speakers.map((name) => ({ role: "SPEAK" as const, participationId: ids[name] })),
+]
 
 async function addMeetings({ organiser, eventId, ids }: Office): Promise<void> {
   const { id: venueId } = await db().venue.create({ data: { name: "人民会堂" } })
@@ -79,6 +93,10 @@ async function addMeetings({ organiser, eventId, ids }: Office): Promise<void> {
     const { id: meetingId } = await db().meeting.create({ data })
     for (const kind of ["NOTICE", "MATERIALS", "NAME_CARDS"])
       await db().task.create({ data: { eventId, meetingId, kind, title: kind, ownerId: ids[cast.CARETAKER] } })
+    if (n === 1)
+      await db().meetingScope.createMany({
+        data: stageOf(ids, cast.SPEAKERS.slice(0, 2)).map((item) => ({ ...item, meetingId, kind: "PERSON" })),
+      })
     accepted(await createAndArrangePlan(organiser, eventId, meetingId))
     ids[title] = meetingId
   }
@@ -96,6 +114,7 @@ async function addLogistics({ organiser, eventId, ids }: Office): Promise<void> 
   const runs = { create: cast.PLENARIES.map((title) => ({ meetingId: ids[title], ...cast.BUS_RUN })) }
   for (const name of cast.BUSES)
     ids[name] = (await db().bus.create({ data: { eventId, name, stop: hotel.name, seats: 19, runs } })).id
+  await db().bus.update({ where: { id: ids[cast.BUSES[0]] }, data: { driverName: cast.DRIVERS[0] } })
   for (const [n, name] of cast.DEPUTIES.entries()) {
     await db().stay.create({ data: { participationId: ids[name], roomId: ids[cast.BEDROOMS[n]], bed: 1, ...nights } })
     await db().busRider.create({ data: { participationId: ids[name], busId: ids[cast.BUSES[n % 2]] } })
@@ -173,6 +192,28 @@ async function callSmallMeeting({ organiser, ids, personIds }: Office): Promise<
   ids[title] = meetingId
 }
 
+export const VISIT_DAY = "2027-01-15"
+
+/** An approved reception after the session, with one guest, one host and one stop. */
+async function addVisit({ organiser, ids, personIds }: Office): Promise<void> {
+  const now = clock.now()
+  const fields = { kind: "reception", unit: "临江市人大", purpose: "考察", startsOn: VISIT_DAY }
+  const { eventId } = accepted(await createVisit(organiser, createVisitInput.parse(fields), now))
+  const stop = { eventId, title: cast.STOP, place: cast.STOP_PLACES[0], day: VISIT_DAY, from: STARTS[cast.STOP] }
+  accepted(await saveStop(organiser, stopInput.parse({ ...stop, revision: 0, to: "11:59" }), now))
+  for (const people of [
+    { side: "guest", names: cast.GUEST },
+    { side: "host", personIds: [personIds[cast.HOSTS[0]]] },
+  ])
+    accepted(await addVisitPeople(organiser, addPeopleInput.parse({ eventId, ...people }), now))
+  const letter = { eventId, kind: "letter", number: "第12号", datedOn: "2027-01-04", guests: 1 }
+  accepted(await saveLetter(organiser, letterInput.parse(letter), now))
+  const seen = visitMark((await visitFor(organiser, eventId, now)).visit)
+  const approval = { eventId, seen, opinion: "", approverName: "韩秋实", decidedOn: "2027-01-08" }
+  accepted(await enterPaperApproval(organiser, approval, now))
+  ids.visit = eventId
+}
+
 export async function makeOffice(): Promise<Office> {
   const event = { title: "县人大二次会议", shortTitle: "二次会议", startsOn: DAYS[0], endsOn: DAYS[2] }
   const { id: eventId } = await db().event.create({ data: event })
@@ -191,6 +232,7 @@ export async function makeOffice(): Promise<Office> {
   accepted(await saveChannel(users.admin, saveChannelInput.parse(mail), clock.now()))
   for (const prepare of [addPeople, addMeetings, addLogistics, publishDraft, addWork, addRota, callSmallMeeting])
     await prepare(office)
+  await addVisit(office)
   accepted(
     await linkTokensFor(
       users.organiser,

@@ -9,11 +9,13 @@ import {
   kindOf,
   MEETINGS,
   type Message,
-  PEOPLE,
   PLENARIES,
+  READERS,
   SMALL_MEETING,
+  stageKey,
   type Truth,
   type Values,
+  VOTE,
   WITH_MAIL,
 } from "./cast"
 import {
@@ -23,6 +25,7 @@ import {
   isFirstNotice,
   isForStaff,
   needsNoNews,
+  OWN_STAGE,
   readText,
   type Statement,
 } from "./reader"
@@ -91,6 +94,12 @@ class Person {
         )
   }
 
+  /** Whoever takes the stage finds the others on their page, and hears of each change from then on. */
+  private enterStage({ people }: Truth): void {
+    const keys = new Set([...this.beliefs.keys(), ...Object.keys(people[this.name])])
+    for (const key of keys) if (kindOf(key) === "stage") this.update(key, { isLost: !people[this.name][key] })
+  }
+
   /** Nobody has to know their seat. */
   wrongBeliefs(key: string, facts: Facts): Belief[] {
     const fact = facts[key]
@@ -109,6 +118,7 @@ class Person {
     }
     return readText(text)
       .flatMap((statement) => (statement.key === "bus" ? rides.map((key) => ({ ...statement, key })) : [statement]))
+      .map((statement) => (statement.key === OWN_STAGE ? { ...statement, key: stageKey(this.name) } : statement))
       .filter((statement) => way !== "group" || isOwn(statement) || (statement.isLoss && statement.names.length === 0))
   }
 
@@ -128,6 +138,9 @@ class Person {
         if (fact && message.way === "group" && ["bed", "bus"].includes(kindOf(key)))
           this.beliefs.set(key, [fact, ...copied.map(({ place }) => ({ ...fact, place }))])
       }
+      // The invitation of a deputy goes without saying that they vote.
+      this.update(VOTE, { isLost: !facts[VOTE] })
+      if (message.way !== "group") this.enterStage(truth)
       // The handbook also has the meetings that somebody on leave misses.
       const index = DEPUTIES.indexOf(this.name)
       for (const key of index < 0 ? [] : [...PLENARIES, DEBATES[index % 2]])
@@ -139,6 +152,8 @@ class Person {
     if (isCalledBack(message.text)) this.comeBack(truth)
     // Losses come first, because a change may be worded as a loss and a gain.
     for (const { key, sentence, values, isLoss } of this.read(message, truth).sort((a, b) => +b.isLoss - +a.isLoss)) {
+      if (key === stageKey(this.name) && (isLoss || this.believed(key).some(({ isLost }) => isLost)))
+        this.enterStage(truth)
       // Nobody expects their old seat in another room.
       if (key === SMALL_MEETING && values.place && this.believed(key).some(({ place }) => place !== values.place))
         this.update(`seat at ${key}`, { isLost: true })
@@ -180,12 +195,12 @@ export class Oracle {
   /** The kinds of which a sentence was understood. */
   readonly kindsRead = new Set<Kind>()
   private readonly staff = new StaffNews(this.faults)
-  private readonly people = new Map(PEOPLE.map((name) => [name, new Person(name)]))
+  private readonly people = new Map(READERS.map((name) => [name, new Person(name)]))
 
   /** The last texts that were given to the first person who has a fault. */
   lastTexts(): string[] {
     return (
-      this.people.get(PEOPLE.find((name) => this.faults[0]?.detail.slice(0, 24).includes(name)))?.texts.slice(-3) ?? []
+      this.people.get(READERS.find((name) => this.faults[0]?.detail.slice(0, 24).includes(name)))?.texts.slice(-3) ?? []
     )
   }
 
@@ -259,7 +274,7 @@ export class Oracle {
       for (const [key, { isConfirmed, from }] of Object.entries(truth.people[name]))
         if (isConfirmed && from > truth.now && person.wrongBeliefs(key, truth.people[name]).length > 0)
           this.faults.push({ rule: "untold", detail: `${name} counts as having confirmed ${key} without knowing it` })
-    for (const name of PEOPLE)
+    for (const name of READERS)
       if (!waiting.some(({ readers }) => readers.includes(name)) && (isOutboxEmpty || !WITH_MAIL.includes(name)))
         this.checkBeliefs(this.people.get(name), truth)
   }
@@ -308,7 +323,7 @@ export class Oracle {
     for (const key of new Set([...Object.keys(facts), ...beliefs.keys()])) {
       if (isUndecided(name, key, truth) || (isOfSession(key) && truth.onLeave.includes(name))) continue
       const lastNight = key === "bed" ? Date.parse(`${DAYS.at(-1)}T00:00+08:00`) : undefined
-      const start = (facts[key] ?? truth.common[key.replace("seat at ", "")])?.from ?? lastNight
+      const start = (facts[key] ?? truth.common[key.replace(/^.* at /, "")])?.from ?? lastNight
       const wrong = person.wrongBeliefs(key, facts).find((belief) => !((start ?? startOf(belief)) <= truth.now))
       const detail = `nothing waits for ${name}, who believes ${show(wrong)} of ${key}, which is ${show(facts[key])}`
       if (wrong) this.faults.push({ rule: "untold", detail })

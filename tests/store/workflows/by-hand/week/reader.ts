@@ -34,6 +34,24 @@ export function chairedIn({ way, text }: cast.Message, name: string): string[] {
   return cast.MEETINGS.filter((title) => lines.some((line) => line.includes(title)))
 }
 
+/** Stands for the reader in the key of their own role on the stage. */
+export const OWN_STAGE = cast.stageKey("您")
+
+/** Whether each person whom a sentence names as a chair or speaker loses that role, by `stageKey`. */
+function stageIn(sentence: string): [key: string, isLoss: boolean][] {
+  if (/不安排您发言/.test(sentence)) return [[OWN_STAGE, true]]
+  if (/您.{0,60}(发言|主持)/.test(sentence)) return [[OWN_STAGE, false]]
+  return sentence
+    .split("，")
+    .filter((clause) => /发言|主持/.test(clause))
+    .flatMap((clause) =>
+      cast.PEOPLE.filter((name) => clause.includes(name)).map((name): [string, boolean] => [
+        cast.stageKey(name),
+        /原由|不再/.test(clause),
+      ]),
+    )
+}
+
 const LOSS = /取消|不再|无需|无须|退掉/
 const LEAVE_GRANTED = /请假(已登记|申请已获批准)/
 const OLD_PART =
@@ -49,6 +67,7 @@ const PLACES: Partial<Record<cast.Kind, RegExp>> = {
   bus: anyOf(cast.BUSES),
   meal: anyOf(cast.CANTEENS),
   post: anyOf([...cast.POST_PLACES, ...cast.ROOMS]),
+  stop: anyOf(cast.STOP_PLACES),
   car: /浙A·\d{5}/g,
 }
 
@@ -73,6 +92,7 @@ function tokensIn(sentence: string, pattern: RegExp | undefined): Token[] {
 /** What a sentence is about. `topic`: the meeting that the text has named last. */
 function keysIn(sentence: string, topic: string | undefined): string[] {
   if (/^预计.*到达$/.test(sentence)) return [cast.ARRIVAL]
+  if (sentence.includes("有表决权")) return [cast.VOTE]
   // A room that stands beside a post is the place of that post.
   const posts = cast.POSTS.filter((post) => sentence.includes(post))
   if (posts.length > 0) return posts
@@ -107,9 +127,13 @@ export function readText(text: string): Statement[] {
   const statements: Statement[] = []
   let topic: string | undefined
   for (const line of text.replace(NOISE, " ").split("\n")) {
-    const names = [...cast.PEOPLE, cast.NEWCOMER].filter((name) => line.split("：")[0].includes(name))
+    const names = [...cast.READERS, cast.NEWCOMER].filter((name) => line.split("：")[0].includes(name))
     for (const sentence of line.split(/[。；]/)) {
       topic = cast.MEETINGS.find((title) => sentence.includes(title)) ?? topic
+      const stage = sentence.includes(cast.PLENARIES[1]) ? stageIn(sentence) : []
+      for (const [key, isLoss] of stage) statements.push({ sentence, key, values: {}, old: {}, isLoss, names })
+      // That another speaker is dropped does not cancel the meeting.
+      if (stage.some(([key]) => key !== OWN_STAGE)) continue
       for (const key of keysIn(sentence, topic)) {
         const isLoss = LOSS.test(sentence)
         // A bus without a day goes on the day that the text gives for its meeting.
@@ -117,7 +141,7 @@ export function readText(text: string): Statement[] {
         const stated = valuesIn(sentence, key, false)
         const values = day && stated.time ? { day, ...stated } : stated
         const old = valuesIn(sentence, key, true)
-        if (isLoss || key === "leave" || Object.keys({ ...values, ...old }).length > 0)
+        if (isLoss || key === "leave" || key === cast.VOTE || Object.keys({ ...values, ...old }).length > 0)
           statements.push({ sentence, key, values, old, isLoss, names })
       }
     }

@@ -1,7 +1,10 @@
 import { pickerOf, randomOf } from "@/tests/support/random"
-import { ROTA_STEP_NAMES, STEP_NAMES, type Step, type StepName, TELLING } from "./week"
+import { ROLE_STEP_NAMES, ROTA_STEP_NAMES, STEP_NAMES, type Step, type StepName, TELLING } from "./week"
 
 const IN_SESSION: readonly StepName[] = ["close a meeting", "join", "give a new post"]
+const SIDE_STEPS: readonly StepName[] = [...ROTA_STEP_NAMES, ...ROLE_STEP_NAMES]
+/** The auditor's counts assume that the deputies stay the same people. */
+const ONLY_IN_TOUR: StepName = "change the right to vote"
 /** Steps that have something to do only after another. */
 const SEQUELS: Partial<Record<StepName, StepName[]>> = {
   "move at the desk": ["undo"],
@@ -94,13 +97,30 @@ export const ROTA_TOUR: readonly Step[] = numbered([
   "tell everybody",
 ])
 
-/** Puts changes of the rota before some steps. They have their own random numbers, so a seed's other steps do not depend on them. */
-function addRotaSteps(steps: readonly Step[], seed: number): Step[] {
+/** Every step of the stage, the vote, the driver and the visit. */
+export const ROLE_TOUR: readonly Step[] = numbered([
+  "tell everybody",
+  "replace a speaker",
+  "change the driver",
+  "move the visit's stop",
+  "replace the host",
+  "change the right to vote",
+  "tell everybody",
+  "change the right to vote",
+  "move the visit's stop",
+  "remove the guest",
+  "change a role and change back",
+  "copy, change a role, tick",
+  "tell everybody",
+])
+
+/** Puts changes of the rota and of roles before some steps. They have their own random numbers, so a seed's other steps do not depend on them. */
+function addSideSteps(steps: readonly Step[], seed: number): Step[] {
   const random = randomOf(seed + 1e6)
   const pick = pickerOf(random)
   return steps.flatMap((step) => {
     if (random(5) > 0) return [step]
-    const name = pick(ROTA_STEP_NAMES.filter((other) => other !== "undo in the rota"))
+    const name = pick(SIDE_STEPS.filter((other) => other !== "undo in the rota" && other !== ONLY_IN_TOUR))
     const names = SEQUELS[name] && random(3) > 0 ? [name, pick(SEQUELS[name])] : [name]
     return [...names.map((added): Step => [added, random(1e6)]), step]
   })
@@ -121,7 +141,7 @@ export function stepsOf(seed: number): Step[] {
   const random = randomOf(seed)
   const pick = pickerOf(random)
   const others: StepName[] = [...TELLING, "undo", "publish", "withdraw leave", "pass a night", "pass hours"]
-  const changes = STEP_NAMES.filter((name) => ![...others, ...IN_SESSION, ...ROTA_STEP_NAMES].includes(name))
+  const changes = STEP_NAMES.filter((name) => ![...others, ...IN_SESSION, ...SIDE_STEPS].includes(name))
   const frequent: StepName[] = ["move at the desk", "leave at the desk", "change and change back", "copy, change, tick"]
   const names: StepName[] = seed % 2 === 0 ? ["tell everybody"] : []
   for (const [day, count] of [2, 1, 1, 3, 3, 2, 1].entries()) {
@@ -137,7 +157,7 @@ export function stepsOf(seed: number): Step[] {
   const steps = [...names, "tell everybody" as const].map((name): Step => [name, random(1e6)])
   // The list changes on the session's second and third mornings, when half of the clerks close a meeting.
   const lastNights = steps.filter(([name]) => name === "pass a night").slice(-2)
-  return addRotaSteps(steps, seed).flatMap((step) => {
+  return addSideSteps(steps, seed).flatMap((step) => {
     if (!lastNights.includes(step)) return [step]
     const change = pick<StepName>(["join", "give a new post", "leave at the desk", "withdraw leave"])
     const morning: StepName[] = random(2) === 0 ? ["close a meeting", change] : [change]

@@ -7,17 +7,21 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { at } from "../../publishing/session"
 import {
   ARRIVAL,
+  DAYS,
   DEBATES,
-  DEPUTIES,
   type Fact,
   type Facts,
-  PEOPLE,
+  PLENARIES,
   POSTS,
+  READERS,
   SHIFTS,
   SMALL_MEETING,
   STARTS,
+  STOP,
+  stageKey,
   TASK,
   type Truth,
+  VOTE,
   ZONE,
 } from "./cast"
 import type { Office } from "./office"
@@ -40,10 +44,12 @@ function followingPost(meeting: Fact | undefined): Fact | undefined {
 
 export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
   const now = +clock.now()
-  const people = Object.fromEntries(PEOPLE.map((name): [string, Facts] => [name, {}]))
+  const people = Object.fromEntries(READERS.map((name): [string, Facts] => [name, {}]))
   const regained = structuredClone(people)
   const common: Facts = {}
-  const places = await db().participation.findMany({ select: { id: true, ...NAME.select } })
+  const places = await db().participation.findMany({
+    select: { id: true, eventId: true, category: true, ...NAME.select },
+  })
   const names = new Map(places.map(({ id, person }) => [id, person.name]))
   const factsOf = (participationId: string | null): Facts => people[names.get(participationId)] ?? {}
   const leaves = await db().presence.findMany({ where: { answer: "LEAVE", decision: "APPROVED", endedAt: null } })
@@ -53,7 +59,10 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
   const small = await db().meeting.findUniqueOrThrow({ where: { id: ids[SMALL_MEETING] } })
 
   for (const id of [eventId, small.eventId]) {
-    const { meetings, rooms, seating } = (await latestPublished(db(), id)).snapshot
+    const { meetings, rooms, seating, people: listed } = (await latestPublished(db(), id)).snapshot
+    const end = +at(DAYS.at(-1), "23:59")
+    for (const deputy of listed.filter(({ category }) => id === eventId && category === "DEPUTY"))
+      factsOf(deputy.id)[VOTE] = { from: end, until: end }
     for (const meeting of meetings.filter(({ cancelled }) => !cancelled)) {
       const { title, startsAt, endsAt } = meeting
       common[title] = factAt(startsAt, endsAt, rooms.find((room) => room.id === meeting.roomId).name)
@@ -66,8 +75,10 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
       for (const name of returning) regained[name][title] = common[title]
       // A return that is never published leaves the ride home undecided too.
       if (id === eventId && until + 60 * MINUTE > now) for (const name of returning) unpublished.add(name)
-      const coming = [...meeting.attend, ...meeting.chair].filter((who) => !away.includes(who))
+      const coming = [...meeting.attend, ...meeting.chair, ...meeting.speak].filter((who) => !away.includes(who))
       for (const who of coming) factsOf(who)[title] = { ...common[title], isChair: meeting.chair.includes(who) }
+      const onStage = title === PLENARIES[1] ? [...meeting.chair, ...meeting.speak] : []
+      for (const who of onStage) for (const other of onStage) factsOf(who)[stageKey(names.get(other))] = { from, until }
       for (const seat of seating.find(({ meetingId }) => meetingId === meeting.id)?.seats ?? [])
         factsOf(seat.participationId)[`seat at ${title}`] = { place: `${seat.row}/${seat.label}`, from, until }
       for (const { bus, before, after, minutes } of runs.filter(({ meetingId }) => meetingId === meeting.id))
@@ -75,6 +86,7 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
           const key = `bus ${leg} ${title}`
           common[key] = factAt(start, start + minutes * MINUTE)
           const ride = { ...common[key], place: bus.name }
+          if (bus.driverName) people[bus.driverName][key] = ride
           for (const { participationId: who } of bus.riders)
             if (coming.includes(who)) factsOf(who)[key] = ride
             else if (returning.includes(names.get(who))) regained[names.get(who)][key] = ride
@@ -85,10 +97,16 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
     const span = { from: +at(stay.leavesOn, "00:00"), until: +at(stay.leavesOn, "12:00") }
     factsOf(stay.participationId).bed = { place: stay.room.number, ...span }
   }
+  const deputies = places.filter((place) => place.eventId === eventId && place.category === "DEPUTY")
   for (const { name, startsAt, endsAt, place } of await db().sitting.findMany()) {
     common[name] = factAt(startsAt, endsAt, place)
-    for (const diner of DEPUTIES.filter((deputy) => !onLeave.includes(deputy))) people[diner][name] = common[name]
+    for (const { id, person } of deputies) if (!onLeave.includes(person.name)) factsOf(id)[name] = common[name]
   }
+  const stop = await db().visitStop.findFirstOrThrow({ include: { attendees: true } })
+  common[STOP] = factAt(stop.startsAt, stop.endsAt, stop.place)
+  const guests = places.filter((place) => place.eventId === ids.visit && place.category === "INVITED")
+  for (const id of [...guests.map((guest) => guest.id), ...stop.attendees.map((host) => host.participationId)])
+    factsOf(id)[STOP] = common[STOP]
   for (const { id, holderId, startsAt, endsAt } of await db().dutyShift.findMany({ where: { role: "staff" } }))
     factsOf(holderId)[SHIFTS.find((key) => ids[key] === id)] = factAt(startsAt, endsAt)
   const followers: string[] = []

@@ -12,6 +12,7 @@ import { Auditor } from "./figures"
 import { copyText, loadWaiting, runJobs, sendMail, tick, type Waiting } from "./notices"
 import type { Office } from "./office"
 import type { Oracle } from "./oracle"
+import { ROLE_CHANGES, ROLE_EDITS } from "./roles"
 import { confirmByPhone, ROTA_CHANGES, ROTA_EDITS } from "./rota"
 import { closeMeeting, givePost, join } from "./session-days"
 import { loadTruth } from "./truth"
@@ -60,9 +61,16 @@ const ROTA_STEPS = {
   },
 } satisfies Record<string, (scene: Scene, week: Week) => Promise<Changed>>
 
+const ROLE_STEPS = {
+  ...ROLE_CHANGES,
+  "change a role and change back": (scene, week) => changeAndBack(scene, week, ROLE_EDITS),
+  "copy, change a role, tick": (scene, week) => copyChangeAndTick(scene, week, ROLE_EDITS),
+} satisfies Record<string, (scene: Scene, week: Week) => Promise<Changed>>
+
 const STEPS = {
   ...CHANGES,
   ...ROTA_STEPS,
+  ...ROLE_STEPS,
   async "withdraw leave"(scene, week) {
     const name = await withdrawLeave(scene)
     week.oracle.withdrawLeave(name, week.truth)
@@ -98,6 +106,7 @@ const STEPS = {
 export type StepName = keyof typeof STEPS
 export const STEP_NAMES = Object.keys(STEPS) as StepName[]
 export const ROTA_STEP_NAMES = Object.keys(ROTA_STEPS) as StepName[]
+export const ROLE_STEP_NAMES = Object.keys(ROLE_STEPS) as StepName[]
 /** Each step has its own seed, so that it makes the same choices when others are left out. */
 export type Step = readonly [name: StepName, seed: number]
 
