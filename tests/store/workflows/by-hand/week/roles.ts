@@ -69,18 +69,18 @@ export const ROLE_EDITS = {
       accepted(await saveStop(scene.organiser, stopInput.parse(form), clock.now()))
     })
   },
-  "replace the host"(scene) {
-    let host = cast.HOSTS.find((name) => scene.truth.people[name][STOP])
-    return change(scene, "host", host, cast.HOSTS, async (name) => {
-      await takeOffVisit(scene, host)
-      await addHost(scene, name)
-      host = name
-    })
-  },
 } satisfies Record<string, (scene: Scene) => Promise<Changed>>
 
 export const ROLE_CHANGES = {
   ...ROLE_EDITS,
+  /** It is not changed back, because a host who is put back is invited again (docs/reference/known-limits.md). */
+  "replace the host"(scene) {
+    const host = cast.HOSTS.find((name) => scene.truth.people[name][STOP])
+    return change(scene, "host", host, cast.HOSTS, async (name) => {
+      await takeOffVisit(scene, host)
+      await addHost(scene, name)
+    })
+  },
   async "remove the guest"(scene) {
     await takeOffVisit(scene, scene.pick(scene.truth.people[cast.GUEST][STOP] ? [cast.GUEST] : []))
     return { what: cast.GUEST }
