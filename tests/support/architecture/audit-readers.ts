@@ -18,6 +18,7 @@ export const AUDIT_READERS: Readonly<Record<string, string>> = {
   "lib/workflows/undo/store/turn-rows.ts": "logs a step's entries again when it is undone or redone",
   "lib/seating/store/move.ts": "history: a refusal names the colleague whose edit took the seat",
   "lib/workflows/publishing/queries/check-turned-off.ts": "history: says who turned off the second check, and when",
+  "lib/workflows/review/queries/recipients.ts": "history: who has replied between a preview and its press",
 
   "lib/veterans/queries/pages.ts": "disclosures: who has read a health note",
   "lib/workflows/privacy/queries/hand-outs.ts": "disclosures: the files that named a person",

@@ -111,9 +111,9 @@ export const publishDraft = (actor: Actor, input: PublishNowInput, now: Date): P
     const { versionId } = await writeProposal(tx, actor, prepared.value.event, { ...proposal, ...about }, now)
     const published = await publish(tx, actor, prepared.value.event, versionId, now, answerBy)
     if (!recipients) return accept(published)
-    const told = await loadRecipients(tx, event.id, versionId, addressees)
+    const actual = await loadRecipients(tx, event.id, versionId, addressees)
     const isAsShown =
-      told.all === recipients.all ||
-      (hasReplies && (await differsOnlyByReplies(tx, event.id, recipients, told, addressees)))
+      actual.all === recipients.all ||
+      (hasReplies && (await differsOnlyByReplies(tx, event.id, recipients, actual, addressees)))
     return isAsShown ? accept(published) : refuse({ code: "draft_changed" })
   })
