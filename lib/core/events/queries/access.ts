@@ -10,9 +10,9 @@ type EventRow = Omit<EventHead, "settings"> & { readonly settings: unknown; read
 
 const readEvent = readOncePerPage(
   (tx, id: string, userId: string) => tx.$queryRaw<EventRow[]>`
-    ${PREPARED} SELECT id, title, "shortTitle", "startsOn", "endsOn", zone, "draftRevision", settings, kind,
-      (SELECT json_build_object('areas', coalesce(areas, '{}')) FROM "EventMember" WHERE "eventId" = e.id AND "userId" = ${userId}) AS membership
-    FROM "Event" e WHERE id = ${id}`,
+    ${PREPARED} SELECT e.id, title, "shortTitle", "startsOn", "endsOn", zone, "draftRevision", settings, kind,
+      CASE WHEN member.id IS NOT NULL THEN json_build_object('areas', coalesce(areas, '{}')) END AS membership
+    FROM "Event" e LEFT JOIN "EventMember" member ON member."eventId" = e.id AND member."userId" = ${userId} WHERE e.id = ${id}`,
 )
 
 /** The event and the actor's membership in it. Null when the event does not exist or the actor may not see it. */
