@@ -25,7 +25,8 @@ export const dutyCalendar = async ({ zone }: EventHead, tx?: Tx): Promise<DutyCa
   ownDays: (await officeSettingsOf(tx)).ownDays,
 })
 
-async function readShifts(event: EventHead, where: Prisma.DutyShiftWhereInput, tx: Tx): Promise<Shift[]> {
+/** Earliest first. Callers check permissions. */
+export async function readShifts(event: EventHead, where: Prisma.DutyShiftWhereInput, tx: Tx): Promise<Shift[]> {
   const rows = await tx.dutyShift.findMany({
     where: { ...where, role: { not: POST_ROLE } },
     orderBy: [{ startsAt: "asc" }, { role: "asc" }],

@@ -34,14 +34,18 @@ export type ScheduleReading = {
 }
 export type PublishedReading = ScheduleReading & { readonly plan: PlanSnapshot }
 
+type Read = (reading: ScheduleReading, keys?: ReadonlySet<string>) => Promise<Arrangements>
+
 type Source =
   | {
       /** What each person has now, by participation id. With `keys`, other arrangements may be left out. */
-      readonly read: (reading: ScheduleReading, keys?: ReadonlySet<string>) => Promise<Arrangements>
+      readonly read: Read
     }
   | {
       /** How that differs from what they heard, for a noun whose news depends on why something is gone. */
       readonly compare: (reading: ScheduleReading, heard: HeardArrangements) => Promise<Map<string, Difference[]>>
+      /** What the pages of the people in `only` show. */
+      readonly read?: Read
     }
 
 /** What a noun adds to people's schedules. Its messages have the sentences and `mail.title`. */

@@ -4,11 +4,9 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
-import type { SchedulePart } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { TaskState } from "../rules/announced"
 import { type Occasion, publishedDeadlines, publishedOccasion } from "../rules/as-published"
-import { taskNews } from "../rules/news"
 import { keyOfOccasion } from "../rules/occasion"
 import { hasLapsed, isCalledOff, movedTimes } from "../rules/task"
 import { MARK_COLUMNS, taskMarks } from "../schema/marks"
@@ -124,18 +122,3 @@ export async function loadTaskStatesAt(
 }
 
 /** A task's line says why it is sent: handed over or called off, reopened by a move, or a reminder. No two values show that. */
-export const schedulePart: SchedulePart = {
-  noun: "tasks",
-  async compare({ tx, event, now }, heard) {
-    const ids = [...heard.values()].flatMap((values) => [...values.keys()])
-    const tasks = await loadTaskStatesAt(tx, event.id, now, ids)
-    return new Map(
-      Array.from(heard, ([id, values]) => [
-        id,
-        [...values]
-          .flatMap(([key, was]) => taskNews(tasks.get(key), id, was ?? undefined, event, now))
-          .sort((a, b) => a.at - b.at),
-      ]),
-    )
-  },
-}

@@ -5,7 +5,6 @@ import type { PersonLines } from "@/lib/core/contracts/person-lines"
 import * as guestList from "@/lib/core/guest-list/queries/person-lines"
 import * as notices from "@/lib/core/notices/queries/person-lines"
 import * as presence from "@/lib/core/presence/queries/person-lines"
-import * as duty from "@/lib/day/duty/store/person-lines"
 import * as materials from "@/lib/day/materials/queries/person-lines"
 import * as runSheet from "@/lib/day/run-sheet/queries/person-lines"
 import * as votes from "@/lib/day/votes/store/person-lines"
@@ -18,7 +17,6 @@ import * as itineraries from "@/lib/session/itineraries/queries/person-lines"
 import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import * as problems from "@/lib/session/problems/queries/person-lines"
 import * as shifts from "@/lib/session/shifts/queries/person-lines"
-import * as tasks from "@/lib/session/tasks/queries/person-lines"
 import * as unitReceipts from "@/lib/session/unit-receipts/queries/person-lines"
 import * as veterans from "@/lib/veterans/queries/person-lines"
 
@@ -28,12 +26,10 @@ export const PERSON_LINES: ByNoun<PersonLines<PublishedNow>> = {
   notices,
   "guest-list": guestList,
   itineraries,
-  tasks,
   shifts,
   problems,
   votes,
   units: unitReceipts,
-  duty,
   cars,
   "car-accounts": carAccounts,
   veterans,

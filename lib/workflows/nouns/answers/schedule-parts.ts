@@ -9,7 +9,7 @@ import { schedulePart as meals } from "@/lib/logistics/meals/queries/arrangement
 import { schedulePart as visits } from "@/lib/logistics/visits/queries/arrangements"
 import type { SchedulePart } from "@/lib/session/itineraries/queries/arrangements"
 import { schedulePart as shifts } from "@/lib/session/shifts/queries/arrangements"
-import { schedulePart as tasks } from "@/lib/session/tasks/queries/task-states"
+import { schedulePart as tasks } from "@/lib/session/tasks/queries/arrangements"
 
 /** What each noun adds to people's schedules, besides the published plan. */
 export const SCHEDULE_PARTS: ByNoun<SchedulePart> = {

@@ -37,7 +37,7 @@ async function readStamped(
 ): Promise<NounArrangement[]> {
   const parts = (await loadPartsInUse(db())).filter(({ noun }) => noun in stamps)
   const found = parts.map(async (part) => {
-    const ofEvent = reading && "read" in part ? await part.read(reading) : undefined
+    const ofEvent = reading && (await part.read?.(reading))
     const own =
       (await part.readOfPerson?.(db(), personId, now)) ?? reading?.only?.flatMap((id) => ofEvent?.get(id) ?? [])
     return (own ?? []).map((arrangement) => ({ ...arrangement, noun: part.noun }))

@@ -34,15 +34,29 @@ const timetableOf = ({ meetings, rooms }: PlanSnapshot): object =>
     ]),
   )
 
-/** The buses and meals that follow a meeting which is added, moved or cancelled, or a person's new delegation or category. Callers check permissions. */
+/** Whether one of these people attends a meeting on whose list they were not, even as absent. */
+function hasNewAttendee(before: PlanSnapshot, after: PlanSnapshot, ids: ReadonlySet<string>): boolean {
+  const earlier = new Map(before.meetings.map((meeting) => [meeting.id, meeting]))
+  return after.meetings.some(({ id: meetingId, attend }) => {
+    const { attend: were = [], away = [] } = earlier.get(meetingId) ?? {}
+    const listed = new Set([...were, ...away.map(({ participationId }) => participationId)])
+    return attend.some((id) => ids.has(id) && !listed.has(id))
+  })
+}
+
+/**
+ * The buses and meals that follow a meeting which is added, moved or cancelled, or a person's new meeting, delegation or category.
+ * Callers check permissions.
+ */
 async function movedWithMeetings(reading: Reading, before: PlanSnapshot, after: PlanSnapshot): Promise<Told[]> {
   const were = new Map(before.people.map((person) => [person.id, person]))
   const staying = after.people.filter(({ id }) => were.has(id))
   const hasSamePeople = staying.every(
     ({ id, groupId, category }) => were.get(id)?.groupId === groupId && were.get(id)?.category === category,
   )
-  if (hasSamePeople && isSame(timetableOf(before), timetableOf(after))) return []
   const known = new Set(staying.map(({ id }) => id))
+  if (hasSamePeople && isSame(timetableOf(before), timetableOf(after)) && !hasNewAttendee(before, after, known))
+    return []
   const lines: Told[][] = []
   for (const { noun, read, followsMeetings } of await arrangedInUse(reading.tx)) {
     if (!followsMeetings) continue

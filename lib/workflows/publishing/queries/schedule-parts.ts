@@ -19,7 +19,7 @@ export async function loadPartsInUse(tx: Tx): Promise<SchedulePart[]> {
   return Object.values(SCHEDULE_PARTS).filter(({ noun }) => !isNounOff(noun, off))
 }
 
-export const isReadable = (part: SchedulePart): part is ReadablePart => "read" in part
+export const isReadable = (part: SchedulePart): part is ReadablePart => !("compare" in part)
 
 /** What follows from a version's other entries for people who stay on the list, such as a right to vote. Callers check permissions. */
 export async function loadListLines(

@@ -31,12 +31,13 @@ import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
-import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { accepted, codeOf, published } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { expectFileAgrees } from "@/tests/support/file-agrees"
 import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { textInFile } from "@/tests/support/readers/file-text"
+import { tellEverybody, waitingLines } from "@/tests/support/untold"
 
 freshDatabase()
 const now = later(1)
@@ -97,6 +98,23 @@ test("whoever has a further meeting at the venue is not sent back, by their page
   const input = busPaperInput.parse({ eventId, paper: "lists", format: "pdf" })
   const { bytes } = accepted(await printBuses(organiser, input, { now, locale: "zh-CN" }))
   expect((await textInFile(Buffer.from(bytes))).replace(/\s/g, "")).toMatch(/不乘返程.*第一次全体会议李龚、王伟/)
+})
+
+test("somebody who is added to a published meeting hears what that does to their rides", async () => {
+  const { session, eventId, debate, idOf } = await withBuses(async ({ debate }) => {
+    await db().meeting.update({ where: { id: debate }, data: { startsAt: at("2027-01-13", "10:50") } })
+  })
+  await db().outboxMessage.updateMany({ data: { sentAt: now } })
+  await tellEverybody(now)
+  await db().person.updateMany({ where: { name: "张三" }, data: { email: "" } })
+  await db().meetingScope.create({
+    data: { meetingId: debate, role: "ATTEND", kind: "PERSON", participationId: idOf("张三") },
+  })
+  await db().event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
+  await published(session, now)
+  const [line, ...others] = await waitingLines(now)
+  expect([line.participationId, others]).toEqual([idOf("张三"), []])
+  expect(line.news.lines.map(({ text }) => text).join()).toMatch(/代表团审议.*2号车/)
 })
 
 test.each(["leave", "removal"])("%s at noon frees the afternoon's seat and keeps the morning's list", async (way) => {
