@@ -8,7 +8,6 @@ import { TextField } from "@/components/ui/field"
 import {
   canJoinOnline,
   editJoinDetails,
-  filledJoinDetails,
   hasJoinDetails,
   JOIN_FIELDS,
   JOIN_LIMITS,
@@ -16,6 +15,8 @@ import {
   type JoinField,
   pickJoinDetails,
   type SomeJoinDetails,
+  withoutLinkPasscode,
+  withPastedLink,
 } from "@/lib/kernel/joining/details"
 import { type Invitation, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { classifyLink } from "@/lib/kernel/joining/links"
@@ -46,10 +47,13 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
   const details = pickJoinDetails(value)
   const [pasted, setPasted] = useState<Invitation | "tooLong" | null>(null)
   // The field may have been emptied before another link is pasted.
-  const lastLink = useRef("")
+  const linked = useRef(details)
   useEffect(() => {
-    if (details.joinUrl) lastLink.current = details.joinUrl
-  }, [details.joinUrl])
+    const { joinUrl } = details
+    if (joinUrl && withoutLinkPasscode(joinUrl) !== withoutLinkPasscode(linked.current.joinUrl))
+      linked.current = details
+  })
+  const [dropped, setDropped] = useState<readonly JoinField[]>([])
 
   // A typed passcode is applied to the details as they were before it, so that typing the old one again brings them back.
   const [beforeTyping, setBeforeTyping] = useState<JoinDetails | null>(null)
@@ -77,11 +81,17 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     event.preventDefault()
     setPasted(invitation)
     if (invitation === "tooLong" || !(hasJoinDetails(invitation.details) || invitation.choices.length > 0)) return
-    const keepsCodes = isPlain && [invitation.details.joinUrl, ""].includes(lastLink.current)
-    change(keepsCodes ? filledJoinDetails(invitation.details) : invitation.details)
+    const { joinUrl, ...codes } = invitation.details
+    const isOnlyLink = joinUrl !== "" && (isPlain || !hasJoinDetails(codes))
+    const next = isOnlyLink ? withPastedLink(details, linked.current, invitation.details) : invitation.details
+    linked.current = next
+    setDropped(JOIN_FIELDS.filter((field) => details[field]))
+    change(next)
   }
   const read = pasted === "tooLong" ? null : pasted
   const taken = JOIN_FIELDS.filter((field) => read?.details[field] && read.details[field] === details[field])
+  const lost = dropped.filter((field) => !details[field])
+  const named = (fields: readonly JoinField[]): string => fields.map((field) => t(`fields.${field}`)).join(" · ")
   const choices = details.joinUrl ? [] : (read?.choices ?? [])
   const findError = (): string | undefined => {
     if (pasted === "tooLong") return t("tooLong", { most: LONGEST_INVITATION })
@@ -117,7 +127,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
           ))}
         </fieldset>
       ) : null}
-      {hasJoinDetails(details) || lastLink.current ? (
+      {hasJoinDetails(details) || linked.current.joinUrl ? (
         <>
           <TextField {...bind("joinNumber")} />
           <TextField {...bind("joinPasscode")} hint={linkHint} onChange={({ target }) => typePasscode(target.value)} />
@@ -125,9 +135,8 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
         </>
       ) : null}
       <p role="status" className="m-0 text-pine text-sm empty:hidden sm:col-span-2">
-        {taken.some((field) => field !== "joinUrl")
-          ? t("taken", { fields: taken.map((field) => t(`fields.${field}`)).join(" · ") })
-          : null}
+        {taken.some((field) => field !== "joinUrl") ? t("taken", { fields: named(taken) }) : null}
+        {lost.length > 0 ? <span className="block text-seal">{t("dropped", { fields: named(lost) })}</span> : null}
       </p>
     </div>
   )

@@ -73,6 +73,7 @@ export async function WholeEvent({
         {children}
         {offersBadges ? <BadgeChoice eventId={eventId} assembly={assembly} /> : null}
       </div>
+      <p className="mt-2 mb-0 text-ink-2 text-sm">{t("desk.slipsArePrivate")}</p>
     </Panel>
   )
 }

@@ -15,8 +15,12 @@ export function Inbox({ words: { t, locale }, link, items, zone }: Props) {
         {items.map((item) => (
           <li key={item.recipientId}>
             <a href={`/p/${link}/n/${item.recipientId}`} className="flex flex-wrap items-center gap-x-3">
-              <span className={`min-w-0 flex-1 ${item.readAt ? "" : "font-semibold"}`}>{item.title}</span>
-              {item.readAt ? null : (
+              <span className={`min-w-0 flex-1 ${item.readAt || item.replacedById ? "" : "font-semibold"}`}>
+                {item.title}
+              </span>
+              {item.replacedById ? (
+                <Badge>{t("replaced")}</Badge>
+              ) : item.readAt ? null : (
                 <Badge tone="seal" mark>
                   {t("unread")}
                 </Badge>

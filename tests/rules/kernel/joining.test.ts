@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { expect, test } from "vitest"
 import { dialAddress } from "@/lib/kernel/joining/codes"
-import { editJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
+import { editJoinDetails, pickJoinDetails, withPastedLink } from "@/lib/kernel/joining/details"
 import { extractJoinDetails, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { collectMovedDetails, withMovedDetails } from "@/lib/kernel/joining/upgrade"
 import { growsTooFast } from "@/tests/support/growth"
@@ -301,4 +301,15 @@ test.each([
     for (const link of ["", URL]) extractJoinDetails(text, link)
   }
   expect(growsTooFast(readAll, LONGEST_INVITATION / 4)).toBe(false)
+})
+
+const OLD = { joinUrl: "https://a.example/1", joinNumber: "111", joinPasscode: "old", joinDialIn: "+44 20,,111#" }
+test.each([
+  ["codes without a link", { ...OLD, joinUrl: "" }, { ...OLD, joinUrl: "" }, ["111", "old", "+44 20,,111#"]],
+  ["the codes of another link", OLD, OLD, ["", "", ""]],
+  ["a passcode typed since", { ...OLD, joinPasscode: "new", joinDialIn: "+44 20,,111#,,2#" }, OLD, ["", "new", ""]],
+  ["a number typed since", { ...OLD, joinUrl: "", joinNumber: "222" }, OLD, ["222", "", ""]],
+])("a link pasted beside %s", (_, present, linked, kept) => {
+  const joinUrl = "https://a.example/2"
+  expect(Object.values(withPastedLink(present, linked, pickJoinDetails({ joinUrl })))).toEqual([joinUrl, ...kept])
 })

@@ -32,6 +32,8 @@ export type InboxItem = {
   decision: DecisionState
   decisionNote: string
   standing: Standing
+  /** Of a single meeting's notice: the copy of the newest one, if that has replaced it. */
+  replacedById?: string
 }
 
 /** `ofSmallMeeting`: its stored words speak of the meeting, and stay. */
@@ -55,6 +57,7 @@ export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<
   const t = wordsFor(locale, "notices")
   const isAway = rows.some(({ decision }) => decision === "APPROVED")
   const barred = isAway ? await barredAbsences({ participationIds: [delegate.participationId] }) : null
+  const newestId = rows.find(({ kind }) => kind === "PUBLISHED")?.recipientId
   return rows.map(({ ofSmallMeeting, eventType, ...row }) => {
     const words =
       row.versionNumber === null || ofSmallMeeting || locale === officeLocale()
@@ -62,7 +65,14 @@ export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<
         : publishedWords(row.versionNumber, eventType ?? "congress", t)
     // Somebody who may not attend is asked nothing.
     const wantsAnswer = row.wantsAnswer && !barred?.has(row.presenceId ?? "")
-    return { ...row, ...words, wantsAnswer, standing: receiptStateOf(row) }
+    const isReplaced = ofSmallMeeting && row.kind === "PUBLISHED" && row.recipientId !== newestId
+    return {
+      ...row,
+      ...words,
+      wantsAnswer,
+      standing: receiptStateOf(row),
+      ...(isReplaced && { replacedById: newestId }),
+    }
   })
 }
 

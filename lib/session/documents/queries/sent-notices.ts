@@ -5,6 +5,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { withPresentJoinDetails } from "@/lib/session/itineraries/queries/notice-text"
 import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { changesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import type { ReportBlock } from "../schema/report"
@@ -38,7 +39,7 @@ export async function sentNoticeBlocks(
     })
     const lines = [
       `${momentLabel(createdAt, zone, locale)} · ${authorName}`,
-      body,
+      withPresentJoinDetails(body),
       ...[...groupedBy(ownChanges, ({ words }) => words)].map(([change, own]) =>
         t("sent.change", { change, names: own.length === recipients.length ? t("sent.all") : whom(own) }),
       ),

@@ -2,6 +2,7 @@ import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { beforeMove } from "@/lib/core/notices/queries/said-about"
 import { db, type Tx } from "@/lib/platform/db"
+import { withPresentJoinDetails } from "@/lib/session/itineraries/queries/notice-text"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
@@ -71,6 +72,7 @@ export async function occasionFor(
     return calls.size > 0 && coming.length > 0 ? coming.map((id) => calls.get(id) ?? meeting) : [meeting]
   })
   const times = spans.flatMap(({ startsAt, endsAt }) => (startsAt && endsAt ? [startsAt, endsAt].map(Date.parse) : []))
+  const body = isSmall && notice?.kind === "PUBLISHED" ? withPresentJoinDetails(notice.body, theirs[0]) : undefined
   const places = rooms
     .filter(({ id }) => theirs.some(({ roomId }) => roomId === id))
     .map(({ venueName, name }) => (isSmall ? placeOf({ venue: venueName, room: name }) : venueName))
@@ -79,7 +81,7 @@ export async function occasionFor(
     isCalledOff: isOff,
     isExcused,
     isOver,
-    notice: isOff || isOver ? null : notice,
+    notice: isOff || isOver ? null : notice && { ...notice, body: body ?? notice.body },
     hours: times.length > 0 ? { from: new Date(Math.min(...times)), to: new Date(Math.max(...times)) } : null,
     isCalledLater:
       times.length > 0 && theirs.some(({ startsAt }) => startsAt && Date.parse(startsAt) < Math.min(...times)),

@@ -1,5 +1,6 @@
 import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
+import { maySeeJoinDetails } from "@/lib/core/events/policy"
 import { isRestricted } from "@/lib/core/events/queries/sharing"
 import { loadTerms } from "@/lib/core/events/queries/terms"
 import { ordinalOf, withOrdinal } from "@/lib/core/events/rules/series"
@@ -158,7 +159,8 @@ export async function startAfter(actor: UserActor, last: SmallMeeting, tx: Tx = 
   const number = bodyId ? await nextNumberOf(tx, bodyId) : (ordinalOf(was.title) ?? 0) + step
   const parts = Object.fromEntries(Object.entries(was.parts).filter(([id]) => personIds.includes(id)))
   const title = withOrdinal(was.title, number)
-  const form = { ...was, title, day: "", endDay: "", agenda: "", note: "", personIds, parts, without: [] }
+  const joining = pickJoinDetails(maySeeJoinDetails(actor, last.membership) ? was : null)
+  const form = { ...was, ...joining, title, day: "", endDay: "", agenda: "", note: "", personIds, parts, without: [] }
   return {
     form: places.length > 0 ? { ...form, places: asked, lastOrder } : form,
     after: last.meeting.id,

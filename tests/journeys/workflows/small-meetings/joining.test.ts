@@ -53,6 +53,12 @@ test("a pasted invitation fills the joining details, also from the remarks, and 
   await passcode.fill("602417")
   expect(await page.getByLabel("By phone").inputValue()).toContain("*602417#")
 
+  await paste(link, "https://video.example.org/b")
+  await seeText(page, "Removed with the former invitation: Meeting ID · Passcode · By phone")
+  await paste(link, "#腾讯会议：583-204-111\n会议密码：2468")
+  await paste(link, "https://meeting.tencent.com/dm/Ab3XyZ9kLmNo")
+  expect(await passcode.inputValue()).toBe("2468")
+
   await paste(link, invitation("teams-with-dial-in"))
   await seeText(page, "Taken from the invitation: Link to join online · Meeting ID · Passcode · By phone")
   await lookAt(page, "joining-form")

@@ -1,11 +1,15 @@
 import { readFileSync } from "node:fs"
+import { renderToStaticMarkup } from "react-dom/server"
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest"
+import NoticePage from "@/app/p/[link]/n/[recipientId]/page"
 import { readInvitation } from "@/lib/kernel/joining/invitation"
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
+import { sentNoticeBlocks } from "@/lib/session/documents/queries/sent-notices"
 import { DOCUMENT_KINDS } from "@/lib/session/documents/schema"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
+import { formStart } from "@/lib/workflows/small-meetings/queries/start"
 import { call } from "@/tests/support/api/client"
 import { freshDatabase } from "@/tests/support/database"
 import { jar } from "@/tests/support/framework/headers"
@@ -77,6 +81,25 @@ test("a new passcode alone is told to everybody, and can be undone", async () =>
   expect(await sent.form()).toMatchObject(ZOOM)
 })
 
+test("only the newest notice on a page has them, and as they are now", async () => {
+  await sent.deliver()
+  await sent.edit({ joinPasscode: "777777" })
+  const { id } = await sent.placeOf("丁一")
+  const link = (await newLink(sent.admin, sent.eventId, id)).split("/").at(-1)
+  const copies = await db().noticeRecipient.findMany({ where: { participationId: id }, orderBy: { id: "desc" } })
+  jar.clear()
+  const open = async ({ id: recipientId }) =>
+    renderToStaticMarkup(await NoticePage({ params: Promise.resolve({ link, recipientId }) }))
+  const newest = await open(copies[0])
+  const earlier = await open(copies[1])
+  expect(newest).toContain("会议密码：777777")
+  expect(earlier).toContain("本通知已更新")
+  expect(secretsIn(earlier)).toEqual([])
+  const { event } = await smallMeetingFor(sent.admin, sent.meetingId)
+  const archived = JSON.stringify(await sentNoticeBlocks(event, new Map(), "zh-CN"))
+  expect([archived.includes("请带好材料"), secretsIn(archived)]).toEqual([true, []])
+})
+
 test("no paper, export or audit entry has them", async () => {
   await signIn(sent.admin)
   const { eventId, meetingId } = sent
@@ -92,11 +115,12 @@ test("no paper, export or audit entry has them", async () => {
   expect(addresses.filter((_, at) => secretsIn(texts[at]).length > 0)).toEqual([])
 })
 
-test("a clerk reads them in the notice only if she sends notices or edits meetings", async () => {
+test("a clerk reads them in the notice and in a copy only if she sends notices or edits meetings", async () => {
   const clerk = await makeUser("clerk", "CLERK", { eventId: sent.eventId })
   const readNotice = async (areas: string[]) => {
     await db().eventMember.updateMany({ where: { userId: clerk.id }, data: { areas } })
-    return JSON.stringify(await noticePageData(clerk, await smallMeetingFor(clerk, sent.meetingId)))
+    const notice = await noticePageData(clerk, await smallMeetingFor(clerk, sent.meetingId))
+    return JSON.stringify([notice, await formStart(clerk, { after: sent.meetingId })])
   }
   expect(await readNotice(["seating"])).toContain("请带好材料")
   expect(secretsIn(await readNotice(["seating"]))).toEqual([])

@@ -11,6 +11,7 @@ import { listed } from "@/lib/kernel/listed"
 import { momentLabel, periodLabel } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { loadNoticeChanges } from "@/lib/session/itineraries/queries/notice-changes"
+import { withPresentJoinDetails } from "@/lib/session/itineraries/queries/notice-text"
 import type { OwnPart } from "@/lib/session/itineraries/queries/own"
 import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeWords } from "@/lib/session/itineraries/rules/online"
@@ -55,6 +56,8 @@ export default async function NoticePage({ params }: Props) {
   const { t } = words
   const { zone } = part.event
   const isOfVersion = item.kind === "PUBLISHED" && !isSmallMeeting(part.event)
+  const isOfMeeting = item.kind === "PUBLISHED" && !isOfVersion
+  const own = item.replacedById ? undefined : part.entries.find(({ removed, cancelled }) => !removed && !cancelled)
   const changes = isOfVersion ? await loadNoticeChanges(delegate, recipientId) : []
   const offersSeries = item.kind === "PUBLISHED" && Boolean(part.seriesId && (await loadStandingLink(delegate)))
   const letter = await ownLetter(delegate, recipientId)
@@ -75,8 +78,20 @@ export default async function NoticePage({ params }: Props) {
         <div className="px-4 py-[0.8em]">
           <h1 className="m-0 font-bold font-serif text-[1.3em] leading-snug">{item.title}</h1>
           <p className="mt-1 mb-2 text-[0.85em] text-ink-2">{momentLabel(item.createdAt, zone, words.locale)}</p>
+          {item.replacedById ? (
+            <a
+              href={`/p/${link}/n/${item.replacedById}`}
+              className="mb-2 flex min-h-11 items-center font-bold text-seal"
+            >
+              {t("readNewer")}
+            </a>
+          ) : null}
+          {/* The text is the same for all, and names the room. */}
+          {isOfMeeting && own?.remote ? (
+            <p className="mt-0 mb-2 font-bold">{t("where", { place: placeWords(own, words.changes) })}</p>
+          ) : null}
           <div className="whitespace-pre-wrap break-words">
-            <LinkedText text={item.body} />
+            <LinkedText text={isOfMeeting ? withPresentJoinDetails(item.body, own) : item.body} />
           </div>
           {changes.length > 0 ? (
             <ul className="mt-2 mb-0 pl-5">
@@ -106,7 +121,7 @@ export default async function NoticePage({ params }: Props) {
         </div>
         {item.readAt ? null : <ReadOnSight address={`/p/${link}/n/${recipientId}/read`}>{t("markRead")}</ReadOnSight>}
       </article>
-      {item.wantsAnswer ? (
+      {item.wantsAnswer && !item.replacedById ? (
         <div className="m-3">
           <ReceiptForms
             {...{ words, link, item, zone, offersSeries }}
