@@ -7,7 +7,6 @@ import { classNames } from "@/components/ui/class-names"
 import { TextField } from "@/components/ui/field"
 import {
   canJoinOnline,
-  editJoinDetails,
   hasJoinDetails,
   JOIN_FIELDS,
   JOIN_LIMITS,
@@ -16,8 +15,8 @@ import {
   pickJoinDetails,
   type SomeJoinDetails,
   withoutLinkPasscode,
-  withPastedLink,
 } from "@/lib/kernel/joining/details"
+import { readChosenInvitation, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
 import { type Invitation, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { classifyLink } from "@/lib/kernel/joining/links"
 import { officeProfile } from "@/lib/kernel/office-profile"
@@ -45,7 +44,7 @@ function readClipboard({ clipboardData }: ClipboardEvent): string {
 export function JoinFields({ value, onChange, hint, isRefused, className }: Props): ReactElement {
   const t = useTranslations("joining")
   const details = pickJoinDetails(value)
-  const [pasted, setPasted] = useState<Invitation | "tooLong" | null>(null)
+  const [pasted, setPasted] = useState<(Invitation & { text: string }) | "tooLong" | null>(null)
   // The field may have been emptied before another link is pasted.
   const linked = useRef(details)
   useEffect(() => {
@@ -55,19 +54,22 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
   })
   const [dropped, setDropped] = useState<readonly JoinField[]>([])
 
-  // A typed passcode is applied to the details as they were before it, so that typing the old one again brings them back.
+  // A typed ID or passcode is applied to the details as they were before it, so that typing the old one again brings them back.
   const [beforeTyping, setBeforeTyping] = useState<JoinDetails | null>(null)
-  const typePasscode = (joinPasscode: string): void => {
+  const typeCode = (edit: Partial<JoinDetails>): void => {
     const before = beforeTyping ?? details
     setBeforeTyping(before)
-    onChange(editJoinDetails(before, { joinPasscode }))
+    onChange(withTypedCodes(before, { ...details, ...edit }))
   }
   const change = (edit: Partial<JoinDetails>): void => {
     setBeforeTyping(null)
     onChange(edit)
   }
   const passcodeHint = beforeTyping?.joinDialIn && !details.joinDialIn ? t("dialInDropped") : undefined
-  const linkHint = beforeTyping && beforeTyping.joinUrl !== details.joinUrl ? t("linkShortened") : undefined
+  const hasNewLink = beforeTyping !== null && beforeTyping.joinUrl !== details.joinUrl
+  const isRenumbered = hasNewLink && withoutLinkPasscode(beforeTyping.joinUrl) !== details.joinUrl
+  const linkHint = hasNewLink && !isRenumbered ? t("linkShortened") : undefined
+  const numberHint = isRenumbered ? t(details.joinUrl ? "linkRenumbered" : "linkDropped") : undefined
 
   const takeInvitation = (event: ClipboardEvent): void => {
     const text = readClipboard(event)
@@ -79,20 +81,19 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       return
     }
     event.preventDefault()
-    setPasted(invitation)
+    setPasted(invitation === "tooLong" ? invitation : { ...invitation, text })
     if (invitation === "tooLong" || !(hasJoinDetails(invitation.details) || invitation.choices.length > 0)) return
-    const { joinUrl, ...codes } = invitation.details
-    const isOnlyLink = joinUrl !== "" && (isPlain || !hasJoinDetails(codes))
-    const next = isOnlyLink ? withPastedLink(details, linked.current, invitation.details) : invitation.details
+    const next =
+      invitation.choices.length > 0 ? pickJoinDetails(null) : withPasted(details, linked.current, invitation.details)
     linked.current = next
     setDropped(JOIN_FIELDS.filter((field) => details[field]))
     change(next)
   }
   const read = pasted === "tooLong" ? null : pasted
   const taken = JOIN_FIELDS.filter((field) => read?.details[field] && read.details[field] === details[field])
-  const lost = dropped.filter((field) => !details[field])
-  const named = (fields: readonly JoinField[]): string => fields.map((field) => t(`fields.${field}`)).join(" · ")
   const choices = details.joinUrl ? [] : (read?.choices ?? [])
+  const lost = choices.length > 0 ? [] : dropped.filter((field) => !details[field])
+  const named = (fields: readonly JoinField[]): string => fields.map((field) => t(`fields.${field}`)).join(" · ")
   const findError = (): string | undefined => {
     if (pasted === "tooLong") return t("tooLong", { most: LONGEST_INVITATION })
     if (classifyLink(details.joinUrl) === "other") return t("notForJoining")
@@ -121,7 +122,12 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
         <fieldset className="m-0 grid min-w-0 gap-1 border-0 p-0 sm:col-span-2">
           <legend className="mb-1 p-0 text-sm">{t("choose")}</legend>
           {choices.slice(0, MOST_CHOICES).map((joinUrl) => (
-            <Button key={joinUrl} type="button" className="min-w-0 justify-start" onClick={() => change({ joinUrl })}>
+            <Button
+              key={joinUrl}
+              type="button"
+              className="min-w-0 justify-start"
+              onClick={() => change(readChosenInvitation(read?.text ?? "", joinUrl, officeProfile().country))}
+            >
               <span className="truncate">{joinUrl}</span>
             </Button>
           ))}
@@ -129,8 +135,16 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       ) : null}
       {hasJoinDetails(details) || linked.current.joinUrl ? (
         <>
-          <TextField {...bind("joinNumber")} />
-          <TextField {...bind("joinPasscode")} hint={linkHint} onChange={({ target }) => typePasscode(target.value)} />
+          <TextField
+            {...bind("joinNumber")}
+            hint={numberHint}
+            onChange={({ target }) => typeCode({ joinNumber: target.value })}
+          />
+          <TextField
+            {...bind("joinPasscode")}
+            hint={linkHint}
+            onChange={({ target }) => typeCode({ joinPasscode: target.value })}
+          />
           <TextField {...bind("joinDialIn")} error={passcodeHint} className="sm:col-span-2" />
         </>
       ) : null}

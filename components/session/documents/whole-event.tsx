@@ -71,9 +71,9 @@ export async function WholeEvent({
           />
         ) : null}
         {children}
+        <p className="m-0 w-full text-ink-2 text-sm">{t("desk.slipsArePrivate")}</p>
         {offersBadges ? <BadgeChoice eventId={eventId} assembly={assembly} /> : null}
       </div>
-      <p className="mt-2 mb-0 text-ink-2 text-sm">{t("desk.slipsArePrivate")}</p>
     </Panel>
   )
 }

@@ -70,19 +70,6 @@ export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit
   return { ...details, joinUrl: withoutLinkPasscode(details.joinUrl) }
 }
 
-/**
- * The details once a link has been pasted without any others. `linked`: the details as they were when the last link came. What came with
- * another link goes with it, and what has been entered since stays.
- */
-export function withPastedLink(present: JoinDetails, linked: JoinDetails, pasted: JoinDetails): JoinDetails {
-  const isOtherLink = linked.joinUrl !== "" && linked.joinUrl !== pasted.joinUrl
-  const own = (field: JoinField): string => (isOtherLink && present[field] === linked[field] ? "" : present[field])
-  const joinNumber = pasted.joinNumber || own("joinNumber")
-  // A dial-in line has the meeting's number in it.
-  const joinDialIn = isOtherLink && present.joinNumber === linked.joinNumber ? "" : own("joinDialIn")
-  return { joinUrl: pasted.joinUrl, joinNumber, joinPasscode: pasted.joinPasscode || own("joinPasscode"), joinDialIn }
-}
-
 /** What a notice says of different details: the meeting can now be joined online, no longer can, or is joined in another way. */
 export const joinNews = (before: SomeJoinDetails, after: SomeJoinDetails): "given" | "withdrawn" | "changed" =>
   !hasJoinDetails(before) ? "given" : hasJoinDetails(after) ? "changed" : "withdrawn"

@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { expect, test } from "vitest"
 import { dialAddress } from "@/lib/kernel/joining/codes"
-import { editJoinDetails, pickJoinDetails, withPastedLink } from "@/lib/kernel/joining/details"
+import { editJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
+import { readChosenInvitation, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
 import { extractJoinDetails, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { collectMovedDetails, withMovedDetails } from "@/lib/kernel/joining/upgrade"
 import { growsTooFast } from "@/tests/support/growth"
@@ -311,5 +312,37 @@ test.each([
   ["a number typed since", { ...OLD, joinUrl: "", joinNumber: "222" }, OLD, ["222", "", ""]],
 ])("a link pasted beside %s", (_, present, linked, kept) => {
   const joinUrl = "https://a.example/2"
-  expect(Object.values(withPastedLink(present, linked, pickJoinDetails({ joinUrl })))).toEqual([joinUrl, ...kept])
+  expect(Object.values(withPasted(present, linked, pickJoinDetails({ joinUrl })))).toEqual([joinUrl, ...kept])
+})
+
+const detailsOf = (name: string) => readInvitation(sample(name)).details
+
+test.each([
+  ["zoom-17-numbers", "777 1234 5678", "https://us02web.zoom.us/j/77712345678", /,,77712345678#,+\*990011#/],
+  ["zoom-17-numbers", "84105527396", "https://us02web.zoom.us/j/84105527396", /,,84105527396#,+\*990011#/],
+  ["teams-with-dial-in", "777 123 456 789", "", /^$/],
+])("%s with the ID %s and a new passcode leads to no other meeting", (name, joinNumber, joinUrl, dialIn) => {
+  const codes = { joinNumber, joinPasscode: "990011" }
+  expect(withTypedCodes(detailsOf(name), codes)).toEqual({
+    ...codes,
+    joinUrl,
+    joinDialIn: expect.stringMatching(dialIn),
+  })
+})
+
+test.each(["Passcode: 408815", "Meeting ID: 841 0552 7396\nPasscode: 408815"])(
+  "pasting %j keeps the meeting",
+  (text) => {
+    const zoom = detailsOf("zoom-17-numbers")
+    expect(withPasted(zoom, zoom, readInvitation(text).details)).toEqual(
+      editJoinDetails(zoom, { joinPasscode: "408815" }),
+    )
+  },
+)
+
+test("the link chosen in a reply has nothing of the invitation that it quotes", () => {
+  const joinUrl = "https://us02web.zoom.us/j/89900011122?pwd=new.1"
+  const reply = `Use this one instead: ${joinUrl}\n\n${sample("zoom-17-numbers")}`
+  const chosen = readInvitation(reply).choices.map((link) => readChosenInvitation(reply, link, ""))
+  expect(chosen).toEqual([pickJoinDetails({ joinUrl }), detailsOf("zoom-17-numbers")])
 })

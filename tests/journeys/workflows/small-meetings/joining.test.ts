@@ -53,6 +53,9 @@ test("a pasted invitation fills the joining details, also from the remarks, and 
   await passcode.fill("602417")
   expect(await page.getByLabel("By phone").inputValue()).toContain("*602417#")
 
+  await page.getByLabel("Meeting ID").fill("777 1234 5678")
+  await seeText(page, "The link now leads to this meeting ID too")
+  expect(await link.inputValue()).toBe("https://us02web.zoom.us/j/77712345678")
   await paste(link, "https://video.example.org/b")
   await seeText(page, "Removed with the former invitation: Meeting ID · Passcode · By phone")
   await paste(link, "#腾讯会议：583-204-111\n会议密码：2468")

@@ -15,6 +15,7 @@ import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import { wayBack } from "@/lib/workflows/late-change/rules/record"
 import type { ChangeInput } from "@/lib/workflows/late-change/schema"
+import { staffRound } from "@/lib/workflows/publishing/rules/staff-news"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { letterAsShown } from "@/tests/store/core/notices/signed-letter"
@@ -48,12 +49,14 @@ async function addPerson(name: string, category: "STAFF" | "OBSERVER", post = ""
   session.people[name] = (await db().participation.create({ data: { eventId, personId: person.id, category } })).id
 }
 
-/** Publishes a version. Returns who got its notice, who must be as many as the checker was promised, and the number of mails. */
+/** Publishes a version. Returns who got its notice, and the number of mails. With the staff who hear of it, they are as many as the checker was promised. */
 async function publishAndRead(versionId: string | null) {
   const promised = (await changeToCheck(session.checker, eventId))?.told
   const { mails } = accepted(await confirmUrgent(session.checker, versionId ?? "", later(10)))
   const names = await namesConcernedBy({ id: versionId })
-  expect(names).toHaveLength(promised ?? -1)
+  const staff = await db().heardFact.findMany({ where: { round: staffRound(versionId) } })
+  const told = new Set([...names, ...staff.map(({ participationId }) => nameOf(participationId))])
+  expect(told.size).toBe(promised)
   return { mails, names }
 }
 

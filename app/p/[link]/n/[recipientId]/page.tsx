@@ -81,7 +81,7 @@ export default async function NoticePage({ params }: Props) {
           {item.replacedById ? (
             <a
               href={`/p/${link}/n/${item.replacedById}`}
-              className="mb-2 flex min-h-11 items-center font-bold text-seal"
+              className="mb-2 flex min-h-11 items-center font-bold text-seal underline"
             >
               {t("readNewer")}
             </a>
