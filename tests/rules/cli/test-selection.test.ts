@@ -105,12 +105,20 @@ test.each([
   ["permissions", /store\/app\/|\/accounts\/|arrangement\/arrange\./],
   ["privacy", /\/privacy\/|itineraries\/delegate|page-policy|bookings\/rooms\./],
   ["upgrades", /\/releases\/|migrat|repair-times|backup/],
-  ["who is notified", /store\/workflows\/(late-change|by-hand)\/|who-is-told/],
+  ["who is notified", /store\/workflows\/(by-hand|publishing)\/(?!faults)|late-change\/(walk|who-hears)|review\/ways/],
   ["the five jobs from end to end", /whole-path|lone-organiser/],
 ])("CI runs every test of %s", (_, pattern) => {
   const files = allTests().filter((file) => pattern.test(file))
   expect(files.length).toBeGreaterThan(1)
   expect(files.filter((file) => !inCi.includes(file))).toEqual([])
+})
+
+test("a store scenario that CI leaves out says nothing of permissions, privacy or upgrades", () => {
+  const guarded =
+    /not_allowed|no_such_|outsider|stranger|eras(e|ure)|upgrad|migrat|\b40[134]\b|privacy|permission|passcode|withheld|confidential|restricted|releases\//i
+  const files = testsAskedFor(["--suite", "extended", "areas"]).store
+  expect(files.length).toBeGreaterThan(10)
+  expect(files.filter((file) => guarded.test(readFileSync(file, "utf8")))).toEqual([])
 })
 
 test("CI runs the store tests of every noun, and a journey for each job", () => {

@@ -4,6 +4,7 @@ import { db } from "@/lib/platform/db"
 import { type KeptRows, keepRows } from "@/tests/support/actions/kept-world"
 import { freshDatabase } from "@/tests/support/database"
 import { forgetDatabase } from "@/tests/support/forget-database"
+import { rounds } from "@/tests/support/rounds"
 import { KINDS, POSTS, ROLE_KINDS, TASK } from "./week/cast"
 import { readLinks } from "./week/links"
 import { makeOffice, type Office } from "./week/office"
@@ -13,7 +14,7 @@ import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
 
 freshDatabase()
 
-const USUAL_SEEDS = [1, 106, 126, 7002, 958179, 982389, 982392, 466234, 310024, 720004]
+const USUAL_SEEDS = [1, 106, 7002, 126, 958179, 982389, 982392, 466234, 310024, 720004].slice(0, rounds(3, 10))
 const SEEDS = process.env.HUIWU_WEEK_SEEDS?.split(",").map(Number) ?? USUAL_SEEDS
 /** How often a failing week is replayed to shorten it. */
 const REPLAYS = Number(process.env.HUIWU_WEEK_REPLAYS ?? 12)
