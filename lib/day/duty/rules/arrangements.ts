@@ -25,6 +25,6 @@ export function shiftArrangements(shifts: readonly Shift[], now: Date): Arrangem
     const line = nth === 0 ? shiftLine(shift, toMinutes(now)) : undefined
     return { key: `${role} ${from} ${to}`, at: from, until: to, sentence, line }
   }
-  const held = [...groupedBy(shifts, ({ holderId }) => holderId)]
-  return new Map(held.flatMap(([id, own]) => (id ? [[id, own.map(arrangementOf)] as const] : [])))
+  const byHolder = [...groupedBy(shifts, ({ holderId }) => holderId)]
+  return new Map(byHolder.flatMap(([id, own]) => (id ? [[id, own.map(arrangementOf)] as const] : [])))
 }

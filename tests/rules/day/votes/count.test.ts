@@ -58,7 +58,7 @@ it.each([
 
 it("finds each of 10,000 wrong figures, and none in counts that are right", () => {
   expect(tryMistypedCounts(10_000)).toEqual({ missed: 0, falseAlarms: 0 })
-}, 60_000)
+})
 
 it.each([
   ["chief", "first", 1, 1, 2],

@@ -114,4 +114,4 @@ test("rooms and times agree with the engine, in 40 random plans", () => {
     }
   }
   expect(Math.min(fitting, free)).toBeGreaterThan(40)
-}, 60_000)
+})

@@ -54,4 +54,4 @@ test("what is left for a meal is what asking minute by minute leaves, in 80 rand
     expect([seed, own.length]).toEqual([seed, minuteByMinute(inside).length])
   }
   expect(total).toBeGreaterThan(150)
-}, 60_000)
+})

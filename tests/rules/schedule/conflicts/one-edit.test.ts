@@ -40,7 +40,7 @@ test("judging one meeting anywhere finds exactly what the whole engine finds of 
   }
   // Nothing of what the engine knows was left untried.
   expect([...kinds.keys()].sort()).toEqual([...FINDING_KINDS].sort())
-}, 60_000)
+})
 
 test("where it stands, where it cannot stand, and what the plan does not hold", () => {
   const plan = planOf([meeting("1", "08:00-09:00", "A", "p"), meeting("2", "08:30-09:30", "A", "q")])

@@ -81,7 +81,7 @@ test("no offered time puts a session for all beside another, takes a speaker twi
     }
   }
   for (const count of Object.values(reached)) expect(count).toBeGreaterThan(20)
-}, 60_000)
+})
 
 test("parallel talks may stay parallel, and an exhibition that lasts all day stands in nobody's way", () => {
   const talks = [
@@ -210,4 +210,4 @@ test("renaming sessions, rooms and groups changes no finding and no suggestion",
       expect(outcomeOf(renamed(plan, seed)), `seed ${seed}`).toEqual(outcome)
     }
   }
-}, 60_000)
+})

@@ -244,7 +244,7 @@ describe("random small meetings", () => {
       expect({ seed, broken: verdicts.filter((one) => one.hard && !one.holds) }).toEqual({ seed, broken: [] })
     }
     expect(possible).toBeGreaterThan(80)
-  }, 60_000)
+  })
 
   it("the order of people, attendance and locks given makes no difference", () => {
     const told = (input: SeatHallInput) =>
@@ -263,5 +263,5 @@ describe("random small meetings", () => {
     }
     const large = seated([requirement({ kind: "together", people: [deputies(2)[1]?.id, deputies(2)[6]?.id] })])
     expect(told({ ...large.input, participants: [...roster].reverse() })).toEqual(told(large.input))
-  }, 60_000)
+  })
 })

@@ -100,7 +100,7 @@ describe("against trying everything", () => {
     }
     // The cases are worth something: some possible, some impossible for one, two, three reasons at once.
     expect(Object.keys(sizes).sort()).toEqual(expect.arrayContaining(["1", "2", "3", "null"]))
-  }, 60_000)
+  })
 })
 
 describe("what is said of an impossible set", () => {

@@ -80,7 +80,7 @@ test("every operation asks the token and the account, and is recorded as the pag
       .toEqual(method === "GET" ? [] : expect.arrayContaining([step.audit]))
   }
   expect(await db().noticeRecipient.count({ where: { participation: { personId: ids.wang } } })).toBe(1)
-}, 300_000)
+})
 
 test("every list tells of the changes that the story made", async () => {
   const token = await tokenOf(administrator)

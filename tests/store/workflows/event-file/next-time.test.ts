@@ -65,7 +65,7 @@ test("next year's copy starts clean after late changes, with its checker, short 
   expect(await startOf(pressed.eventId)).toMatchObject({ ...kept, tasks: before.tasks, seated: before.seated })
   const { along, behind } = accepted(await previewCopy(organiser, { eventId }, NOW))
   expect([along, behind].map((parts) => parts.find(({ table }) => table === "Participation")?.count)).toEqual([5, 1])
-}, 60_000)
+})
 
 test("one press copies people, meetings, duty, needs and the body as it has said, at the times before a late change", async () => {
   const { session, idOf, asked, confirm } = await lateDesk()
@@ -109,7 +109,7 @@ test("one press copies people, meetings, duty, needs and the body as it has said
 
   await db().meeting.update({ where: { id: debate }, data: { startsAt: at("2027-01-13", "16:15") } })
   expect(accepted(await previewCopy(organiser, { eventId }, NOW)).restored).toEqual([])
-}, 60_000)
+})
 
 test("an export names what stays behind, with its counts and nothing of another event", async () => {
   const [{ session }, { session: other }] = [await lateDesk(), await lateDesk()]
@@ -146,7 +146,7 @@ test("an export names what stays behind, with its counts and nothing of another 
     expect.not.stringMatching(/所属机构|议案建议/),
     expect.stringContaining("通知 1"),
   ])
-}, 60_000)
+})
 
 test("every table of an event has a name in these lists, or is declared a detail", () => {
   expect(NAMED_TABLES.map(([name]) => name).sort()).toEqual(Object.keys(words.tables).sort())
@@ -219,4 +219,4 @@ test("whoever chaired or spoke before a late change does so again in the copy, u
   const chair = { meetingId: opening, role: "CHAIR" } as const
   await db().meetingScope.updateMany({ where: chair, data: { participationId: idOf("赵四") } })
   expect(await rolesInCopy("2029-01-10")).toEqual(["赵四", "县长 张三", "CHAIR赵四"])
-}, 60_000)
+})

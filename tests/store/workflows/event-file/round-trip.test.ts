@@ -47,7 +47,7 @@ beforeAll(async () => {
   eventId = sample.eventId
   accepted(await applyTemplate(organiser, { eventId, name: "人民代表大会会议", meetingId: null, all: true }))
   text = String(await exported(true))
-}, 120_000)
+})
 
 test.each([
   ["of a later version", () => edited((file) => Object.assign(file, { version: 3 })), "event_file_newer"],
@@ -180,4 +180,4 @@ test("a waiver and a signature hold while their people become fewer, also in the
   const findingKey = (await stateOf(copyId)).loose?.waived?.findingKey ?? ""
   accepted(await unwaiveFinding(heir, { eventId: copyId, findingKey }))
   expect((await covered(copyId)).waived).toBeUndefined()
-}, 120_000)
+})

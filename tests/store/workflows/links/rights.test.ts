@@ -158,7 +158,7 @@ function withRights(kind: string, may: object): void {
 let requests: Awaited<ReturnType<typeof allRequests>>
 beforeAll(async () => {
   requests = await allRequests()
-}, 120_000)
+})
 
 test.each(KINDS)(
   "a link of the kind %s opens only its own addresses, and none without its row of the table",

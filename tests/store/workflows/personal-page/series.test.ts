@@ -131,7 +131,7 @@ test("a long series that is called off has one card, and only its first dates in
   expect(daysIn(html)).toEqual(["03-01", "03-08", "03-15"])
   expect(toDoIn(html)).toMatch(/Mar 8 – May 17 \(11 dates\) Canceled/i)
   expect(await db().personalLink.count({ where: { standingLinkId: { not: null } } })).toBe(3)
-}, 60_000)
+})
 
 test("the tab Me has one block for the series, and the tab of notices names each date", async () => {
   const { open, pass } = await weeklyHome()

@@ -56,7 +56,7 @@ test("the sample on its eve, and its rostrum on the morning of the opening", asy
   expect(await unconfirmed()).toEqual([meetingId])
   accepted(await confirmRostrum(organiser, input, clock.now()))
   expect(await unconfirmed()).toEqual([])
-}, 120_000)
+})
 
 test("a generated congress", async () => {
   const { eventId } = await largeEvent(await makeUser("large", "ORGANISER"), {
@@ -66,7 +66,7 @@ test("a generated congress", async () => {
     tag: "乙",
   })
   await expect(report((await findingsIn(eventId)).map(kindOf))).toMatchFileSnapshot("said/generated.txt")
-}, 120_000)
+})
 
 testWith(["schedules/fosdem-2024.xml"], "FOSDEM 2024", async () => {
   const { plan } = programmePlan("fosdem.xml", foreignFile("schedules/fosdem-2024.xml"), {

@@ -133,7 +133,7 @@ beforeAll(async () => {
     all.filter((id) => !away.includes(id)),
     when.now,
   )
-}, 240_000)
+})
 
 describe("the counts", () => {
   const tallyOf = async (meeting: typeof ids, now: Date) => {
@@ -287,4 +287,4 @@ it("prints no word of a congress, and no reason for leave, on any other paper", 
   for (const file of files) texts.push([file.fileName, await read(file)])
   const found = texts.map(([name, text]) => [name, (CONGRESS_WORDS.exec(text) ?? /住院/.exec(text))?.[0]])
   expect(found.filter(([, word]) => word)).toEqual([])
-}, 240_000)
+})
