@@ -54,7 +54,7 @@ test("an area's name runs the tests of all its nouns", () => {
   expect(new Set(testsAskedFor(["cars"]).store.map(nounOf))).toEqual(new Set(["cars", "car-accounts"]))
 })
 
-test("a change of any one rule of meals runs their own tests, and at most 46 files of stores and 10 of journeys", () => {
+test("a change of any one rule of meals runs their own tests, and at most 47 files of stores and 10 of journeys", () => {
   const files = ["app", "bin", "components", "lib", "tests"].flatMap((folder) =>
     readdirSync(folder, { recursive: true })
       .map((file) => `${folder}/${file}`)
@@ -65,7 +65,7 @@ test("a change of any one rule of meals runs their own tests, and at most 46 fil
   expect(rules.length).toBeGreaterThan(2)
   const tests = affectedTests(rules, files, (file) => texts.get(file)).filter(isSelectable)
   expect(tests).toEqual(expect.arrayContaining(testsAskedFor(["meals"]).store))
-  expect(tests.filter((file) => file.startsWith("tests/store/")).length).toBeLessThanOrEqual(46)
+  expect(tests.filter((file) => file.startsWith("tests/store/")).length).toBeLessThanOrEqual(47)
   expect(tests.filter((file) => file.startsWith("tests/journeys/")).length).toBeLessThanOrEqual(10)
 })
 

@@ -100,7 +100,6 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "store/workflows/coverage/over",
       "store/workflows/coverage/ticks",
       "store/workflows/event-file/receipts-walk",
-      "store/workflows/handbook/gaps",
       "store/workflows/late-change/arrangement-news",
       "store/workflows/late-change/card-tasks",
       "store/workflows/late-change/comes-again",
