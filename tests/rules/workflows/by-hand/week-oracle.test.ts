@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { type Message, PEOPLE, STARTS, type Truth } from "@/tests/store/workflows/by-hand/week/cast"
+import { type Message, READERS, STARTS, type Truth } from "@/tests/store/workflows/by-hand/week/cast"
 import { Oracle } from "@/tests/store/workflows/by-hand/week/oracle"
 import { readText } from "@/tests/store/workflows/by-hand/week/reader"
 
@@ -35,11 +35,11 @@ it.each([
   expect(statements).toEqual(expected)
 })
 
-const [GUEST] = PEOPLE
+const [GUEST] = READERS
 const toGuest = (text: string): Message => ({ way: "private", text, readers: [GUEST] })
 function lodgedIn(place: string): Truth {
   const people = Object.fromEntries(
-    PEOPLE.map((name) => [name, name === GUEST ? { bed: { place, from: 1, until: 2 } } : {}]),
+    READERS.map((name) => [name, name === GUEST ? { bed: { place, from: 1, until: 2 } } : {}]),
   )
   return { now: 0, people, common: {}, onLeave: [], unpublished: [], regained: {}, followers: [] }
 }
