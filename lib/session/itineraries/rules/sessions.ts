@@ -116,7 +116,7 @@ const partOf = (role: Role): Pick<ItineraryEntry, "role" | "open"> =>
   role === "OPEN" ? { role: "ATTEND", open: true } : { role }
 
 /** The entry of somebody who is in the plan. Undefined if the session is not on their schedule. */
-export function entryOf(session: Session, id: string): ItineraryEntry | undefined {
+function entryOf(session: Session, id: string): ItineraryEntry | undefined {
   const named = session.roles.get(id)
   const role = named === undefined ? session.usualRole : named
   if (role === null) return undefined
