@@ -20,6 +20,7 @@ export const schedulePart: SchedulePart = {
     const ownedBy = (id: string): typeof tasks => tasks.filter(({ ownerId }) => ownerId === id)
     return new Map(only.map((id) => [id, ownTaskLines(ownedBy(id), event, closedIds, now)]))
   },
+  /** A task's line says why it is sent: handed over or called off, reopened by a move, or a reminder. No two values show that. */
   async compare({ tx, event, now }, heard) {
     const ids = [...heard.values()].flatMap((values) => [...values.keys()])
     const tasks = await loadTaskStatesAt(tx, event.id, now, ids)

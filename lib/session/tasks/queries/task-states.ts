@@ -120,5 +120,3 @@ export async function loadTaskStatesAt(
   const { moot, deferred } = await loadIdleTasks([eventId], now, tx)
   return new Map(Array.from(states, ([id, task]) => [id, { ...task, isIdle: moot.has(id) || deferred.has(id) }]))
 }
-
-/** A task's line says why it is sent: handed over or called off, reopened by a move, or a reminder. No two values show that. */
