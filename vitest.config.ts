@@ -112,6 +112,10 @@ export default defineConfig({
           ...asserting,
           name: "store",
           include: ["tests/store/**/*.test.ts"],
+          tags: [
+            { name: "long", description: "A file of the suite `scenarios`" },
+            { name: "ci", description: "A test of such a file that the suite `guards` runs too" },
+          ],
           globalSetup: ["tests/support/store-server.ts"],
           setupFiles: [...withClock, "tests/support/store-setup.ts"],
           sequence: { groupOrder: 1 },

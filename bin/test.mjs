@@ -13,7 +13,7 @@ mkdirSync("test-results", { recursive: true })
 // What earlier runs have compiled (tests/support/crash-loader.mjs).
 rmSync("test-results/scripts", { recursive: true, force: true })
 const load = await moduleLoader({ fromSources: true })
-const { describeLeftOut, testsAskedFor } = await load("tests/support/select/asked")
+const { describeLeftOut, partlyAskedFor, testsAskedFor } = await load("tests/support/select/asked")
 const { isGenerated, isStale } = await load("lib/cli/build")
 
 const argv = process.argv.slice(2)
@@ -52,7 +52,8 @@ await vitest("rules", asked.rules)
 // The build replaces the types of the routes.
 await typed?.()
 const built = installing && isStale() ? beside("next build", [NEXT, "build"], { NODE_ENV: "production" }) : () => true
-await vitest("store", asked.store)
+const partly = partlyAskedFor(argv)
+await vitest("store", partly.length > 0 ? [...asked.store, ...partly, "--tagsFilter=!long || ci"] : asked.store)
 await unused?.()
 if (installing) {
   const chromium = await installing

@@ -10,6 +10,10 @@ export type RunOutcome = { passed: number; skipped: string[]; failures: Fault[];
 const firstLine = (error: { message?: string } | undefined): string =>
   (error?.message ?? "").split("\n").find((line) => line.trim() !== "") ?? "no message"
 
+/** The run names such tests once, with the suite that has them. */
+const isLeftOut = ({ project, tags }: TestCase): boolean =>
+  Boolean(project.config.tagsFilter?.length) && tags.includes("long") && !tags.includes("ci")
+
 /** Writes the outcome of a run to the file `HUIWU_TEST_OUTCOME`. */
 export default class OutcomeReporter implements Reporter {
   /** A long run says at once why a test has failed, so that mending it can begin. */
@@ -37,7 +41,7 @@ export default class OutcomeReporter implements Reporter {
         const { state, errors } = test.result()
         if (state === "passed") outcome.passed += 1
         else if (state === "failed") fail(`${file} > ${test.fullName}`, errors[0])
-        else outcome.skipped.push(test.fullName)
+        else if (!isLeftOut(test)) outcome.skipped.push(test.fullName)
       }
     }
     for (const error of unhandled)

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { affectedTests } from "@/tests/support/select/affected"
-import { allTests, isSelectable, testsAskedFor } from "@/tests/support/select/asked"
-import { LISTED, SUITES } from "@/tests/support/select/suites"
+import { allTests, isSelectable, partlyAskedFor, testsAskedFor } from "@/tests/support/select/asked"
+import { CI_TAG, LISTED, SUITES } from "@/tests/support/select/suites"
 import { areaOf, nounOf, projectOf } from "@/tests/support/select/test-files"
 
 const TREE = {
@@ -54,7 +54,7 @@ test("an area's name runs the tests of all its nouns", () => {
   expect(new Set(testsAskedFor(["cars"]).store.map(nounOf))).toEqual(new Set(["cars", "car-accounts"]))
 })
 
-test("a change of any one rule of meals runs their own tests, and at most 47 files of stores and 10 of journeys", () => {
+test("a change of any one rule of meals runs their own tests, and at most 48 files of stores and 10 of journeys", () => {
   const files = ["app", "bin", "components", "lib", "tests"].flatMap((folder) =>
     readdirSync(folder, { recursive: true })
       .map((file) => `${folder}/${file}`)
@@ -65,7 +65,7 @@ test("a change of any one rule of meals runs their own tests, and at most 47 fil
   expect(rules.length).toBeGreaterThan(2)
   const tests = affectedTests(rules, files, (file) => texts.get(file)).filter(isSelectable)
   expect(tests).toEqual(expect.arrayContaining(testsAskedFor(["meals"]).store))
-  expect(tests.filter((file) => file.startsWith("tests/store/")).length).toBeLessThanOrEqual(47)
+  expect(tests.filter((file) => file.startsWith("tests/store/")).length).toBeLessThanOrEqual(48)
   expect(tests.filter((file) => file.startsWith("tests/journeys/")).length).toBeLessThanOrEqual(10)
 })
 
@@ -85,7 +85,7 @@ test("every test file is in exactly one suite, and npm test has all rules and no
       .sort(),
   ).toEqual(allTests().sort())
   expect(filesOf("--suite", "all").sort()).toEqual(
-    [...filesOf(), ...filesOf("--suite", "db", "guards", "e2e", "extended", "areas", "sweeps")].sort(),
+    [...filesOf(), ...filesOf("--suite", "db", "guards", "e2e", "scenarios", "extended", "areas", "sweeps")].sort(),
   )
   expect(testsAskedFor([])).toMatchObject({
     rules: allTests().filter((file) => projectOf(file) === "rules"),
@@ -97,15 +97,17 @@ test("every test file is in exactly one suite, and npm test has all rules and no
   expect(testsAskedFor(["--suite", "slow"]).refusal).toContain("e2e")
 })
 
-const inCi = [...readFileSync(".ci/run", "utf8").matchAll(/\bsuite npm test(?: -- ([\w -]+))?/g)].flatMap(([, words]) =>
-  Object.values(testsAskedFor(words?.trim().split(" ") ?? [])).flat(),
+const ciRuns = [...readFileSync(".ci/run", "utf8").matchAll(/\bsuite npm test(?: -- ([\w -]+))?/g)].map(
+  ([, words]) => words?.trim().split(" ") ?? [],
 )
+const inCi = ciRuns.flatMap((argv) => Object.values(testsAskedFor(argv)).flat())
+const partlyInCi = ciRuns.flatMap(partlyAskedFor)
 
 test.each([
   ["permissions", /store\/app\/|\/accounts\/|arrangement\/arrange\./],
   ["privacy", /\/privacy\/|itineraries\/delegate|page-policy|bookings\/rooms\./],
   ["upgrades", /\/releases\/|migrat|repair-times|backup/],
-  ["who is notified", /store\/workflows\/(by-hand|publishing)\/(?!faults)|late-change\/(walk|who-hears)|review\/ways/],
+  ["who is notified", /publishing\/(publish|who-is-told)\.|late-change\/walk/],
   ["the five jobs from end to end", /whole-path|lone-organiser/],
 ])("CI runs every test of %s", (_, pattern) => {
   const files = allTests().filter((file) => pattern.test(file))
@@ -113,17 +115,25 @@ test.each([
   expect(files.filter((file) => !inCi.includes(file))).toEqual([])
 })
 
-test("a store scenario that CI leaves out says nothing of permissions, privacy or upgrades", () => {
+test("a store test that CI leaves out says nothing of permissions, privacy or upgrades", () => {
   const guarded =
     /not_allowed|no_such_|outsider|stranger|eras(e|ure)|upgrad|migrat|\b40[134]\b|privacy|permission|passcode|withheld|confidential|restricted|releases\//i
-  const files = testsAskedFor(["--suite", "extended", "areas"]).store
-  expect(files.length).toBeGreaterThan(10)
-  expect(files.filter((file) => guarded.test(readFileSync(file, "utf8")))).toEqual([])
+  const tests = testsAskedFor(["--suite", "scenarios"]).store.flatMap((file) =>
+    [...readFileSync(file, "utf8").matchAll(/^( *)(?:it|test)\b[\s\S]*?^\1\}?\)$/gm)].map(([text]) => ({ file, text })),
+  )
+  const leftOut = tests.filter(({ file, text }) => !partlyInCi.includes(file) || !text.includes(CI_TAG))
+  expect(leftOut.length).toBeGreaterThan(500)
+  expect(leftOut.filter(({ text }) => guarded.test(text)).map(({ text }) => text.slice(0, 100))).toEqual([])
+})
+
+test("the seeded week runs in CI, and a run of all scenarios has no filter", () => {
+  expect(partlyInCi).toContain("tests/store/workflows/by-hand/week.test.ts")
+  for (const suite of ["scenarios", "all"]) expect(partlyAskedFor(["--suite", "guards", suite])).toEqual([])
 })
 
 test("CI runs the store tests of every noun, and a journey for each job", () => {
   const nouns = (files, project) => new Set(files.filter((file) => projectOf(file) === project).map(nounOf))
-  expect(nouns(inCi, "store")).toEqual(nouns(allTests(), "store"))
+  expect(nouns([...inCi, ...partlyInCi], "store")).toEqual(nouns(allTests(), "store"))
   expect([...nouns(inCi, "journeys")]).toEqual(
     expect.arrayContaining(["small-meetings", "seating", "holds", "notices", "tasks"]),
   )

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest"
 import { statementsFor } from "@/lib/cars/car-accounts/queries/allowances"
 import { boardFor } from "@/lib/cars/cars/queries/board"
@@ -94,7 +95,7 @@ afterAll(() => {
   vi.unstubAllEnvs()
 })
 
-test("no table holds a phone number that could be real", async () => {
+test("no table holds a phone number that could be real", { tags: "ci" }, async () => {
   // Mobile numbers begin with 13 to 19, and no number within an area begins with 0.
   const real = "(?<![0-9A-Za-z_.-])(1[3-9][0-9]{9}|0[1-9][0-9]{1,2}-?[2-9][0-9]{6,7})(?![0-9A-Za-z_-])"
   const found = []

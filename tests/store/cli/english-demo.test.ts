@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest"
 import { LONE_ORGANISER } from "@/lib/cli/demo/accounts"
 import { loadAssembly } from "@/lib/cli/demo/assembly/load"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, test, vi } from "vitest"
 import { loadAssembly } from "@/lib/cli/demo/assembly/load"
 import { loadOfficeProfile } from "@/lib/core/office/queries/profile"

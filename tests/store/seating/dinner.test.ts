@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { loadMeals } from "@/lib/core/guest-list/queries/meals"
 import { writtenBy } from "@/lib/core/imports/schema/preview"
@@ -81,7 +82,7 @@ test("seating the rest moves nobody and is undone in one step; seating anew mend
   expect((await read()).findings).toEqual([])
 })
 
-test("a halal table is filled only by somebody who may see diets", async () => {
+test("a halal table is filled only by somebody who may see diets", { tags: "ci" }, async () => {
   const { actor, eventId, own, idOf, seats } = await dinner()
   const omar = await idOf("Omar Aziz")
   const tables = tableSettings.parse({ diets: [{ tableId: "0/1", diet: "halal" }] })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { lateChangeFor } from "@/lib/seating/queries/change"
@@ -153,7 +154,7 @@ describe("two plenaries that share their hall", () => {
     expect((await seats(own.second)).get(id)).toBe(rear)
   })
 
-  it("a seat that is closed here is not followed, and is again when it was mended", async () => {
+  it("a seat that is closed here is not followed, and is again when it was mended", { tags: "ci" }, async () => {
     await share()
     const there = await seats(own.plenary)
     const here = await seats(own.second)
@@ -201,7 +202,7 @@ describe("two plenaries that share their hall", () => {
     expect((await seats(own.plenary)).get(id)).not.toBe("0/19/20")
   })
 
-  it("makes no chains and no circles, also when two ask at once", async () => {
+  it("makes no chains and no circles, also when two ask at once", { tags: "ci" }, async () => {
     const back = () => shareHall(own.organiser, { eventId: own.eventId, planId: base, fromPlanId: follower })
     const codes = (await Promise.all([share(), back()])).map(code)
     expect(codes.filter((one) => one === "ok")).toHaveLength(1)

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test, vi } from "vitest"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { driverTripOf } from "@/lib/cars/car-accounts/rules/driver"
@@ -139,7 +140,7 @@ beforeAll(async () => {
   link = await standingLinkByToken((await standingLinksFor(clerk, { personId: leaderIds[0] }))[0].path.slice(3))
 })
 
-test("who has no car is missing, until one press of somebody who may dispatch", async () => {
+test("who has no car is missing, until one press of somebody who may dispatch", { tags: "ci" }, async () => {
   expect((await linesAt("06:00")).map(({ why }) => why)).toEqual(Array(7).fill("noCar"))
   expect(codeOf(await dispatchRound(colleague, { roundId }, EVE))).toBe("not_allowed")
   expect(accepted(await dispatchRound(clerk, { roundId }, EVE)).left).toBe(0)
@@ -148,7 +149,9 @@ test("who has no car is missing, until one press of somebody who may dispatch", 
   )
 })
 
-test("each door has its minutes, a wheelchair and an escort their seats, and only the driver is told", async () => {
+test("each door has its minutes, a wheelchair and an escort their seats, and only the driver is told", {
+  tags: "ci",
+}, async () => {
   const plan = await planOfDay(db(), DAY, EVE)
   const { id } = await tripOf("赵一", "OUT")
   const { stops } = plan.trips.find((trip) => trip.id === id)

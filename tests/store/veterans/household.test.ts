@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { servedRequests } from "@/lib/cars/cars/queries/requests"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { expectedCharge } from "@/app/(office)/cars/_board/prices"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test, vi } from "vitest"
 import { servedRequests } from "@/lib/cars/cars/queries/requests"
 import { carRuleInput } from "@/lib/cars/cars/schema/fleet"
@@ -225,7 +226,9 @@ test("a reported stop and a closed round stay as they are, none closes while som
   accepted(await turnStep(keeper, wished))
 })
 
-test("only keepers see the steps of the roll, and the approver's step does not name a veteran", async () => {
+test("only keepers see the steps of the roll, and the approver's step does not name a veteran", {
+  tags: "ci",
+}, async () => {
   const approver = await makeUser("主任", "CHECKER")
   accepted(await saveCarRule(THE_PROGRAM, carRuleInput.parse({ baseId: placeIds[0], approverId: approver.id })))
   const step = await stepOf(enter("郑国栋", "解放路8号"))
@@ -241,7 +244,9 @@ test("only keepers see the steps of the roll, and the approver's step does not n
   expect(JSON.stringify(await officeHistoryFor(keeper, 1))).toContain("郑国栋")
 })
 
-test("no step holds a health remark or its readers, and erasing a veteran deletes their steps", async () => {
+test("no step holds a health remark or its readers, and erasing a veteran deletes their steps", {
+  tags: "ci",
+}, async () => {
   const entered = await stepOf(enter("冯志远", "梧桐巷4号"))
   const personId = await idOf("冯志远")
   accepted(await saveHealthReaders(keeper, { userIds: [keeper.id] }, NOW))

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { affectedTests } from "./affected"
-import { ALL_SUITES, SUITES, suiteOf } from "./suites"
+import { ALL_SUITES, CI_TAG, SUITES, suiteOf } from "./suites"
 import { areaOf, isTest, nounOf, type Project, projectOf } from "./test-files"
 
 export type Asked = Readonly<Record<Project, string[]>> | { readonly refusal: string }
@@ -40,11 +40,19 @@ function testsOfSuites(asked: readonly string[]): Asked {
   return byProject(allTests().filter((file) => names.includes(suiteOf(file))))
 }
 
+/** The long scenarios of which this run has only the tests that are tagged `ci`. */
+export function partlyAskedFor(argv: readonly string[]): string[] {
+  if (argv[0] !== "--suite" || !argv.includes("guards") || argv.includes("scenarios") || argv.includes("all")) return []
+  return allTests().filter((file) => suiteOf(file) === "scenarios" && readFileSync(file, "utf8").includes(CI_TAG))
+}
+
 /** One line for each suite of which a run has left out files. */
 export function describeLeftOut(run: readonly string[]): string[] {
-  const left = allTests().filter((file) => !run.includes(file))
+  const left = allTests()
+    .filter((file) => !run.includes(file))
+    .map(suiteOf)
   return Object.entries(SUITES)
-    .map(([suite, about]) => ({ ...about, count: left.filter((file) => suiteOf(file) === suite).length }))
+    .map(([suite, about]) => ({ ...about, count: left.filter((one) => one === suite).length }))
     .filter(({ count }) => count > 0)
     .map(({ command, holds, count }) => `${command.padEnd(32)}${holds} (${count} ${count === 1 ? "file" : "files"})`)
 }

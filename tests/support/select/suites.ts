@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs"
 import { projectOf } from "./test-files"
 
 /** Every test file is in one suite. `command` runs it. */
@@ -6,8 +7,9 @@ export const SUITES = {
   db: { command: "npm run test:db", holds: "the other store tests" },
   guards: { command: "npm test -- --suite guards", holds: "sweeps of permissions, privacy and notices" },
   e2e: { command: "npm run test:e2e", holds: "the main journeys in a browser" },
-  extended: { command: "npm test -- --suite extended", holds: "further journeys and long store scenarios" },
-  areas: { command: "npm test -- --suite areas", holds: "journeys and long store scenarios of the optional areas" },
+  scenarios: { command: "npm test -- --suite scenarios", holds: "long store scenarios" },
+  extended: { command: "npm test -- --suite extended", holds: "further journeys" },
+  areas: { command: "npm test -- --suite areas", holds: "journeys of the optional areas" },
   sweeps: { command: "npm test -- --suite sweeps", holds: "every page and document, and interrupted writes" },
   compatibility: {
     command: "npm run drill -- compatibility",
@@ -18,7 +20,7 @@ export const SUITES = {
 export type Suite = keyof typeof SUITES
 
 /** What `npm run test:all` runs. `.ci/run` runs the first four. */
-export const ALL_SUITES: readonly Suite[] = ["quick", "db", "guards", "e2e", "extended", "areas", "sweeps"]
+export const ALL_SUITES: readonly Suite[] = ["quick", "db", "guards", "e2e", "scenarios", "extended", "areas", "sweeps"]
 
 /** The files that are not in the usual suite of their project, without "tests/" and ".test.ts". */
 export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
@@ -44,7 +46,6 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "store/workflows/privacy/readers",
       "store/workflows/privacy/who-sees-what",
       "store/workflows/publishing/who-is-told",
-      "store/workflows/review/ways",
     ],
   ],
   [
@@ -52,6 +53,7 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
     [
       "journeys/app/bad-input",
       "journeys/app/early-presses",
+      "journeys/app/form-guards",
       "journeys/app/keyboard",
       "journeys/app/link-forms",
       "journeys/app/pickers",
@@ -61,7 +63,9 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/core/channels/channels",
       "journeys/core/directory/committee",
       "journeys/core/meetings/board",
+      "journeys/core/meetings/calendar",
       "journeys/core/meetings/programme",
+      "journeys/core/people/guest-list",
       "journeys/core/people/import-again",
       "journeys/core/venues/hall-editor",
       "journeys/day/attendance/door-camera",
@@ -70,70 +74,30 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/platform/two-servers",
       "journeys/schedule/conflicts/finder",
       "journeys/schedule/conflicts/rules-and-waivers",
+      "journeys/seating/floor-plan",
       "journeys/seating/late-change",
       "journeys/seating/requirements",
       "journeys/seating/seating-editor",
       "journeys/seating/seating-orders",
       "journeys/seating/shared-hall",
       "journeys/session/documents/paper",
+      "journeys/session/shifts/rota",
       "journeys/session/tasks/preparation",
       "journeys/session/unit-receipts/receipts",
       "journeys/workflows/late-change/late-change-desk",
+      "journeys/workflows/mailings/words",
+      "journeys/workflows/personal-page/conference",
       "journeys/workflows/personal-page/helpers-and-sponsors",
       "journeys/workflows/publishing/releases",
       "journeys/workflows/search/search",
       "journeys/workflows/small-meetings/joining",
+      "journeys/workflows/small-meetings/series",
       "journeys/workflows/start/first-hour",
       "journeys/workflows/start/from-files",
       "journeys/workflows/today/today",
       "journeys/workflows/undo/office",
       "journeys/workflows/undo/undo",
-      "store/core/guest-list/event-limit",
-      "store/core/guest-list/exchanges",
-      "store/core/guest-list/model",
-      "store/core/meeting-state/after-close",
-      "store/core/meeting-state/closed",
-      "store/core/meeting-state/ended",
-      "store/core/meeting-state/import",
-      "store/core/meeting-state/people",
-      "store/core/meeting-state/seats",
-      "store/workflows/coverage/over",
-      "store/workflows/coverage/ticks",
-      "store/workflows/event-file/receipts-walk",
-      "store/workflows/late-change/arrangement-news",
-      "store/workflows/late-change/card-tasks",
-      "store/workflows/late-change/comes-again",
-      "store/workflows/late-change/day-tickets",
-      "store/workflows/late-change/delegation-parts",
-      "store/workflows/late-change/delegation-ways",
-      "store/workflows/late-change/kept-rides",
-      "store/workflows/late-change/last-day",
-      "store/workflows/late-change/own-layout",
-      "store/workflows/late-change/papers",
-      "store/workflows/late-change/past-tasks",
-      "store/workflows/late-change/periods",
-      "store/workflows/late-change/progress",
-      "store/workflows/late-change/requests",
-      "store/workflows/late-change/resume-work",
-      "store/workflows/late-change/several",
-      "store/workflows/late-change/slot-choices",
-      "store/workflows/late-change/successors",
-      "store/workflows/late-change/undo-told",
-      "store/workflows/placeholders/chain-knowledge",
-      "store/workflows/placeholders/county-meeting",
-      "store/workflows/placeholders/pasted-units",
-      "store/workflows/placeholders/unit-changes",
-      "store/workflows/placeholders/unit-notices",
-      "store/workflows/review/single-meeting-ways",
-      "store/workflows/review/unfinished-draft",
-      "store/workflows/small-meetings/afterwards",
-      "store/workflows/small-meetings/from-booking",
-      "store/workflows/small-meetings/item-calls",
-      "store/workflows/small-meetings/seats-stay",
-      "store/workflows/small-meetings/series-calendar",
-      "store/workflows/small-meetings/series-changes",
-      "store/workflows/small-meetings/series-notices",
-      "store/workflows/small-meetings/series-people",
+      "journeys/workflows/unit-table/units",
     ],
   ],
   [
@@ -143,6 +107,7 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/cars/cars/breakdown",
       "journeys/cars/cars/dispatch",
       "journeys/day/duty/duty",
+      "journeys/day/materials/attachments",
       "journeys/day/materials/materials",
       "journeys/day/run-sheet/run-sheet",
       "journeys/day/votes/election",
@@ -159,24 +124,6 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/veterans/check-up",
       "journeys/workflows/coverage/late-name",
       "journeys/workflows/year/year",
-      "store/cars/car-accounts/day-sheets",
-      "store/cars/car-accounts/import",
-      "store/cars/cars/away",
-      "store/cars/cars/calls",
-      "store/cars/cars/every-way",
-      "store/cars/cars/hard-morning",
-      "store/cars/cars/last-car",
-      "store/cars/cars/on-the-road",
-      "store/cars/cars/own-ride",
-      "store/cars/cars/reports",
-      "store/cars/cars/spoken",
-      "store/cars/cars/under-way",
-      "store/logistics/costs/three-days",
-      "store/logistics/lodging/import",
-      "store/logistics/lodging/last-bed",
-      "store/logistics/meals/begun",
-      "store/logistics/meals/paper",
-      "store/workflows/inbox/leavers-veterans",
     ],
   ],
   [
@@ -199,5 +146,11 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
 
 const USUAL = { rules: "quick", store: "db", journeys: "e2e" } as const
 
+const isLong = (file: string): boolean => readFileSync(file, "utf8").startsWith("// @module-tag long\n")
+
 export const suiteOf = (file: string): Suite =>
-  LISTED.find(([, names]) => names.some((name) => file === `tests/${name}.test.ts`))?.[0] ?? USUAL[projectOf(file)]
+  LISTED.find(([, names]) => names.some((name) => file === `tests/${name}.test.ts`))?.[0] ??
+  (isLong(file) ? "scenarios" : USUAL[projectOf(file)])
+
+/** The option by which a test of a long scenario runs with the suite `guards` too. */
+export const CI_TAG = 'tags: "ci"'

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { printSlips } from "@/lib/cars/car-accounts/store/papers"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"

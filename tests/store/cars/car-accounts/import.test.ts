@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync } from "node:fs"
 import { beforeEach, expect, test } from "vitest"
 import { previewList } from "@/lib/cars/car-accounts/queries/import"

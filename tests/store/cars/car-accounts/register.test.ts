@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { allowancesFor, statementsFor } from "@/lib/cars/car-accounts/queries/allowances"
 import { carCostsOfEvent } from "@/lib/cars/car-accounts/queries/event-costs"
@@ -244,7 +245,7 @@ test("a driver's entries are taken once, split between those who shared, and cha
   expect([await balances(), (await sheetOf(db(), tripId))?.state]).toEqual([[20_000, 20_000], "PLANNED"])
 })
 
-test("statements, slips and accounts add up, and each reader gets only their own", async () => {
+test("statements, slips and accounts add up, and each reader gets only their own", { tags: "ci" }, async () => {
   const { admin, vehicle, gao, luo, dispatch, record, balances, linkOf, paper } = await office()
   const tripId = await dispatch(at("09:00"), gao, luo)
   const cancelled = await dispatch(at("14:00"), gao)
@@ -365,7 +366,9 @@ test("statements, slips and accounts add up, and each reader gets only their own
   ])
 })
 
-test("imported trips double nothing, exports are read back as they are, and an erased payer leaves the sums", async () => {
+test("imported trips double nothing, exports are read back as they are, and an erased payer leaves the sums", {
+  tags: "ci",
+}, async () => {
   const { admin, gao, take, record, balances, paper } = await office()
   const file =
     "日期,车辆,司机,乘车人,目的地,出车里程,收车里程\n2027-03-01,2号车,吴一凡,高远、罗建明,南坪镇,1000,1048\n2027-03-02,云A23456,,高远,北塘乡,1048,1058\n2027-03-03,2号车,,高远,北塘乡,1058,1050\n"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test, vi } from "vitest"
 import { entriesOf } from "@/lib/cars/car-accounts/queries/entries"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
@@ -110,7 +111,9 @@ test("nobody is left with two allowances, or with an addition to none", async ()
   expect(codeOf(await turnStep(approver, second))).toBe("step_blocked")
 })
 
-test("the dispatcher takes back the reading of a car that is out, and a finished trip is only corrected", async () => {
+test("the dispatcher takes back the reading of a car that is out, and a finished trip is only corrected", {
+  tags: "ci",
+}, async () => {
   const riders = await db().person.createManyAndReturn({ data: [..."甲乙丙丁戊己庚辛"].map((name) => ({ name })) })
   const [requestId] = await busyDay(
     admin,

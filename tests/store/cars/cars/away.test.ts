@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { warningsOf } from "@/lib/cars/cars/rules/effects"
 import { offersFor } from "@/lib/cars/cars/rules/offers"

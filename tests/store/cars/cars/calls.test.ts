@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, test } from "vitest"
 import { waiting } from "@/lib/cars/car-accounts/queries/waiting"
 import { driverDeed } from "@/lib/cars/car-accounts/schema/driver"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { createElement } from "react"
 import { beforeAll, expect, onTestFinished, test } from "vitest"
 import { Why } from "@/app/(office)/cars/_board/ways-out"
@@ -74,7 +75,9 @@ const standing = ({ trips }: CarPlan) => trips.map(({ revision: _, ...trip }) =>
 const mails = async (): Promise<string> =>
   JSON.stringify((await db().outboxMessage.findMany({ where: { kind: "cars" } })).map(({ payload }) => payload))
 
-test("a busy day is dispatched, argued with, changed by a breakdown at 7:40, and taken back", async () => {
+test("a busy day is dispatched, argued with, changed by a breakdown at 7:40, and taken back", {
+  tags: "ci",
+}, async () => {
   const day = "2027-03-09"
   const { read, carry, undo, span } = deskOf(day)
   const ids = await busyDay(dispatcher, day, places, leaderIds)
@@ -171,7 +174,9 @@ test("after any moves the ledger holds exactly the trips, numbers have no gaps, 
   expect(numbers).toEqual(numbers.map((_, nth) => nth + 1))
 })
 
-test("what is wrong with a request or a car is named, and a corrected request keeps its car and its number", async () => {
+test("what is wrong with a request or a car is named, and a corrected request keeps its car and its number", {
+  tags: "ci",
+}, async () => {
   const day = "2027-03-15"
   const { read, carry, ask } = deskOf(day)
   expect(codeOf(await ask({ shape: "RETURN", backTime: "08:00" }))).toBe("car_back_before_out")
@@ -227,7 +232,7 @@ test("what is wrong with a request or a car is named, and a corrected request ke
   expect(await mails()).toContain("前往省人大的用车申请已退回：请乘高铁")
 })
 
-test("on a holiday a car needs a reason and the approver, unless it is on call", async () => {
+test("on a holiday a car needs a reason and the approver, unless it is on call", { tags: "ci" }, async () => {
   const day = "2027-05-01"
   const { read, ask } = deskOf(day)
   expect(codeOf(await ask({}))).toBe("car_holiday_reason")
@@ -242,7 +247,9 @@ test("on a holiday a car needs a reason and the approver, unless it is on call",
   expect(placeRide(await read(), ride, { vehicleId: carOf(plan, "2号车") }).ok).toBe(true)
 })
 
-test("the approver's own car goes to an administrator, unless the office allows it, which the list then says", async () => {
+test("the approver's own car goes to an administrator, unless the office allows it, which the list then says", {
+  tags: "ci",
+}, async () => {
   const day = "2027-05-02"
   const { ask } = deskOf(day)
   const chief = await makeUser("guanli", "ADMINISTRATOR")
@@ -293,7 +300,9 @@ test("a request that nobody may approve is on Today of the administrator, with t
   expect(ofSecond).toMatchObject([{ code: "car_to_approve" }])
 })
 
-test("a typed destination stays with its request until the dispatcher keeps it, and is dispatched meanwhile", async () => {
+test("a typed destination stays with its request until the dispatcher keeps it, and is dispatched meanwhile", {
+  tags: "ci",
+}, async () => {
   const day = "2027-05-11"
   const group = { riderIds: [], groupName: "办公室", groupCount: 1 }
   const [asker, colleague] = [await makeUser("asker", "CLERK"), await makeUser("colleague", "CLERK")]

@@ -1,3 +1,4 @@
+// @module-tag long
 import { createElement, type ReactElement } from "react"
 import { beforeAll, expect, test } from "vitest"
 import { OfferWords } from "@/app/(office)/cars/_board/offer-words"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { openReports } from "@/lib/cars/car-accounts/queries/reports"
 import { sheetOf } from "@/lib/cars/car-accounts/queries/sheets"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { placeRide } from "@/lib/cars/cars/rules/moves"
 import { unservedOn } from "@/lib/cars/cars/rules/rides"

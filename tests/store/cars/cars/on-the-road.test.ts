@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { requestsTable } from "@/lib/cars/car-accounts/queries/lists"
 import { sheetOf } from "@/lib/cars/car-accounts/queries/sheets"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
 import { carsPage } from "@/app/p/[link]/cars/cars-page"

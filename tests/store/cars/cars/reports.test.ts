@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { getsDriverReports, openReports } from "@/lib/cars/car-accounts/queries/reports"
 import { driverDeed } from "@/lib/cars/car-accounts/schema/driver"

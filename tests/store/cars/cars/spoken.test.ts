@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { grantAllowances } from "@/lib/cars/car-accounts/store/allowances"
 import { previewLine, requestChoices } from "@/lib/cars/cars/queries/choices"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { previewLine } from "@/lib/cars/cars/queries/choices"
 import { withOutage } from "@/lib/cars/cars/rules/breakdown"
@@ -161,7 +162,7 @@ test("a new request leaves promises alone, and is offered a lower one's car with
   ).toEqual([])
 })
 
-test("only the dispatcher and the approver mark a request as essential, also in a line", async () => {
+test("only the dispatcher and the approver mark a request as essential, also in a line", { tags: "ci" }, async () => {
   const desk = office.deskOf("2027-03-15")
   const clerk = await makeUser("keyuan", "CLERK")
   const group = { riderIds: [], groupName: "调研组", groupCount: 2, essential: true }

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { sheetOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { servedRequests } from "@/lib/cars/cars/queries/requests"

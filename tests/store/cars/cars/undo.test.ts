@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test, vi } from "vitest"
 import { previewList } from "@/lib/cars/car-accounts/queries/import"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
@@ -118,7 +119,9 @@ function rideOn(day: string, purpose: string, usual: object = { groupName: purpo
   return { request, seen, ask, carry, place, leave }
 }
 
-test("each change of the fleet, the places and the rule, also an import, is one step that goes back and forth", async () => {
+test("each change of the fleet, the places and the rule, also an import, is one step that goes back and forth", {
+  tags: "ci",
+}, async () => {
   const driver = async () => (await db().driver.findFirstOrThrow({ where: { person: { name: "马建国" } } })).id
   const placeId = async () => (await db().place.findUniqueOrThrow({ where: { name: "水库" } })).id
   const ends = async () => ({ fromId: await placeId(), toId: places.get("东山镇") })
@@ -263,7 +266,9 @@ test("a request follows its meeting as one step, and does not come back for a me
   expect(codeOf(await undoNewest(admin))).toBe("car_meeting_off")
 })
 
-test("whoever asks reaches only their own steps, and none of them after the request was approved or given a car", async () => {
+test("whoever asks reaches only their own steps, and none of them after the request was approved or given a car", {
+  tags: "ci",
+}, async () => {
   const { ask, seen, place } = rideOn("2027-03-15", "送件")
   const asked = await stepOf(ask(clerk))
   const later = await stepOf(ask(clerk, { time: "10:00" }))
@@ -286,7 +291,7 @@ test("whoever asks reaches only their own steps, and none of them after the requ
   accepted(await rule("NONE"))
 })
 
-test("undo and redo give no approval that the user could not give", async () => {
+test("undo and redo give no approval that the user could not give", { tags: "ci" }, async () => {
   const { ask, seen, request, place } = rideOn("2027-03-16", "汇报")
   const unruled = await stepOf(ask(admin))
   accepted(await turnStep(admin, unruled))
@@ -322,7 +327,7 @@ test("a driver's link is no step, and does not come back with the driver", async
   ]).toEqual([1, 0])
 })
 
-test("erasing a rider deletes the steps of their requests and of their home", async () => {
+test("erasing a rider deletes the steps of their requests and of their home", { tags: "ci" }, async () => {
   const personId = await person("魏雅瑶")
   const home = placeInput.parse({ name: "桂花巷", address: "桂花巷7号", home: true })
   const { placeId: toId } = accepted(await enterPlace(dispatcher, { ...home, isBase: false }))

@@ -1,3 +1,4 @@
+// @module-tag long
 import ICAL from "ical.js"
 import PostalMime from "postal-mime"
 import { afterAll, beforeAll, expect, it } from "vitest"
@@ -213,7 +214,9 @@ it("the HTML stays under 100 kB whatever is written, and the plain text stays wh
   expect(mail.text).toContain(body.trim())
 })
 
-it("the upgrade gives the design and its button to a mail that has only a text, and leaves the others", async () => {
+it("the upgrade gives the design and its button to a mail that has only a text, and leaves the others", {
+  tags: "ci",
+}, async () => {
   const { actor, eventId, idOf, linkOf } = await planned(TWO_DAYS)
   const [pageOf, token] = [await idOf("Noah Reid"), await linkOf("Noah Reid")]
   const words = { subject: "Old", text: `Hello\n\nYour page: {@${pageOf}}\n\nGoodbye` }
@@ -232,7 +235,9 @@ it("the upgrade gives the design and its button to a mail that has only a text, 
   expect(await all()).toEqual(before)
 })
 
-it("the upgrade words a calendar's own mail too, in Chinese unless the organisation has another language", async () => {
+it("the upgrade words a calendar's own mail too, in Chinese unless the organisation has another language", {
+  tags: "ci",
+}, async () => {
   const calendarMail = { round: "r", subject: "邀请", text: "请到会\n\n{@p}", content: null }
   const payload = { to: "", name: "", eventId: "", pageOf: "p", subject: "通知", text: "会场调整", calendarMail }
   await db().officeSettings.deleteMany()

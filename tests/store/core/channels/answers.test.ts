@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, describe, expect, it } from "vitest"
 import { channelsFor, SEALED_AS } from "@/lib/core/channels/queries"
 import { saveChannelInput, testChannelInput } from "@/lib/core/channels/schema"
@@ -47,6 +48,7 @@ describe("an answer that concerns the channel", () => {
     ["robot", 400102, "permission"],
   ])(
     "%s %s takes it down, passes urgent messages on at once, and costs the others nothing",
+    { tags: "ci" },
     async (vendor, code, cause) => {
       const kind = kindOf(vendor)
       await use(vendor)
@@ -234,7 +236,9 @@ describe("企业微信", () => {
     expect((await channelsFor(admin))?.[0]?.lookups).toMatchObject({ missed: 9, closed: true })
   })
 
-  it("keeps neither number nor id readable, and a test finds somebody who has joined since", async () => {
+  it("keeps neither number nor id readable, and a test finds somebody who has joined since", {
+    tags: "ci",
+  }, async () => {
     const admin = await use("wecom")
     vendors.strangers.add(phoneOf(0))
     await queue("wecom", [0, 1])

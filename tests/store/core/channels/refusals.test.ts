@@ -1,3 +1,4 @@
+// @module-tag long
 import fc from "fast-check"
 import { beforeAll, beforeEach, expect, it } from "vitest"
 import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
@@ -210,7 +211,9 @@ it.each([
   expect([(await tally("mail")).sent, toBeTold.length, await downFor("mail")]).toEqual([5, people.length - 5, null])
 })
 
-it("refused mails that look like a fault of the account fail alone once a later mail is accepted", async () => {
+it("refused mails that look like a fault of the account fail alone once a later mail is accepted", {
+  tags: "ci",
+}, async () => {
   const people: Case["people"] = refused(4, RELAY)
   const causes: (string | null)[] = []
   const { arrived } = await play(byMail(people), [0, 2, 3.1], async (later) => {

@@ -1,3 +1,4 @@
+// @module-tag long
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
@@ -43,7 +44,9 @@ async function arrivedAt(now: Date): Promise<number> {
   return vendors.received.length
 }
 
-it("goes by each person's own order and consent, and on to the next channel for a stranger", async () => {
+it("goes by each person's own order and consent, and on to the next channel for a stranger", {
+  tags: "ci",
+}, async () => {
   await switchOn(vendors.settingsOf("wecom"), vendors.settingsOf("gateway"), {
     ...vendors.settingsOf("feishu"),
     optIn: true,
@@ -77,7 +80,7 @@ it("leaves a channel that is down: urgent messages at once, others after ten min
   expect(await arrivedAt(minute(20))).toBe(5)
 })
 
-it("holds a mass round for 30 seconds, keeps the office's quota, pauses and stops", async () => {
+it("holds a mass round for 30 seconds, keeps the office's quota, pauses and stops", { tags: "ci" }, async () => {
   await switchOn({ ...vendors.settingsOf("dingtalk"), perMinute: 20 })
   const sent = await notify(session, await addObservers(session, 45))
   expect([await arrivedAt(minute(0.4)), await arrivedAt(minute(0.5)), await arrivedAt(minute(1.4))]).toEqual([
@@ -185,7 +188,9 @@ it("an urgent change replaces an older one that waits for the morning", async ()
   expect(shown.title, "the deliveries open on the attendees' message").toContain("时间变更")
 })
 
-it("forgets what a messenger said of a number when its person is erased, and the rest after 30 days", async () => {
+it("forgets what a messenger said of a number when its person is erased, and the rest after 30 days", {
+  tags: "ci",
+}, async () => {
   await use("wecom")
   const [first = "", second] = await addObservers(session, 2)
   await notify(session, [first, second])

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, describe, expect, it } from "vitest"
 import { importRosterFile } from "@/lib/cli/demo/import-files"
 import { colleaguesInput } from "@/lib/core/accounts/schema"
@@ -60,7 +61,7 @@ describe("units", () => {
     expect(await findUnits(clerk, "czj", 5)).toEqual([])
   })
 
-  it("are neither taken over by adding nor merged by renaming, also when they are hidden", async () => {
+  it("are neither taken over by adding nor merged by renaming, also when they are hidden", { tags: "ci" }, async () => {
     await bodyWith(organiser, "常委会", `姓名,单位\n王伟,${FINANCE}`)
     accepted(await save(organiser, { name: "县档案馆", otherNames: ["档案馆"] }))
     accepted(await save(clerk, { name: "临时单位" }))
@@ -74,7 +75,9 @@ describe("units", () => {
     expect(await unitFor(clerk, "县档案馆")).toBeNull()
   })
 
-  it("are merged by an organiser, with people, names and liaison, and the link of the one that goes is revoked", async () => {
+  it("are merged by an organiser, with people, names and liaison, and the link of the one that goes is revoked", {
+    tags: "ci",
+  }, async () => {
     const list = `姓名,单位\n王伟,${FINANCE}\n李娜,县财政局`
     const { member } = await bodyWith(organiser, "常委会", list, { keeperIds: [clerk.id] })
     const liaisonIds = [member("李娜").personId]
@@ -131,7 +134,7 @@ async function hold(given: object, day = "2027-03-09") {
 }
 
 describe("accounts", () => {
-  it("are made for several colleagues at once, or for none", async () => {
+  it("are made for several colleagues at once, or for none", { tags: "ci" }, async () => {
     const admin = await makeUser("admin", "ADMINISTRATOR")
     await bodyWith(organiser, "机关", "姓名,手机\n王伟,13800000001\n王薇,13800000002\n李娜,13800000003")
     const ids = await Promise.all(["王伟", "王薇", "李娜"].map(async (name) => (await personNamed(name)).id))
@@ -290,7 +293,9 @@ describe("probable doubles", () => {
     expect(await listed()).toEqual(others)
   })
 
-  it("keep both phones when merged: the second is shown, found, matched, given back and erased", async () => {
+  it("keep both phones when merged: the second is shown, found, matched, given back and erased", {
+    tags: "ci",
+  }, async () => {
     const SECOND = "13900000002"
     const [keptId, goneId] = [await enter("王伟", FINANCE, "13800000001"), await enter("王伟", "", SECOND)]
     const merge = async () => accepted(await mergePersons(organiser, { keptId, goneIds: [goneId] }, NOW))

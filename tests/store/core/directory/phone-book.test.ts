@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { directorySheet } from "@/lib/core/directory/queries/export"
@@ -109,7 +110,7 @@ test("a later list changes only what it says, and a congress's leaders are not t
   expect(await leaderNames()).toEqual(["周建国", "李明华", "王芳", "陈晓东", "高峰", "赵铁军", "欧阳文静", "孙立新"])
 })
 
-test("a clerk's import sets the units, and says that it leaves the leaders unranked", async () => {
+test("a clerk's import sets the units, and says that it leaves the leaders unranked", { tags: "ci" }, async () => {
   await governmentOffice()
   const clerk = await makeUser("clerk", "CLERK")
   expect((await previewOf(clerk, BOOK)).notes).toContainEqual({ code: "leaders_not_ranked" })
@@ -192,7 +193,7 @@ test("groups are filled, renamed and deleted with undo, and follow their units",
   await expectWayBack(admin, [async () => deleteUnitGroup(admin, { groupId: await groupId() })])
 })
 
-test("units that a colleague does not see stay hidden in a group, and stay in it", async () => {
+test("units that a colleague does not see stay hidden in a group, and stay in it", { tags: "ci" }, async () => {
   await governmentOffice()
   const [owner, colleague] = [await makeUser("owner", "ORGANISER"), await makeUser("colleague", "CLERK")]
   accepted(await saveUnit(owner, unitInput.parse({ name: "区保密局" })))
@@ -210,7 +211,9 @@ test("units that a colleague does not see stay hidden in a group, and stay in it
   expect(refusalOf(await saveGroup(await makeUser("door", "DOOR"), { name: "门岗" }))).toBe("not_allowed")
 })
 
-test("a head is edited, outlasts a sweep, follows merges of people and units, and goes with an erasure", async () => {
+test("a head is edited, outlasts a sweep, follows merges of people and units, and goes with an erasure", {
+  tags: "ci",
+}, async () => {
   const { admin } = await governmentOffice()
   const [first, second] = await db().person.createManyAndReturn({ data: [{ name: "马文斌" }, { name: "马文彬" }] })
   const headOf = async (unit: string) => (await unitFor(admin, unit)).head?.name

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { loadMeals } from "@/lib/core/guest-list/queries/meals"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
@@ -149,7 +150,7 @@ test("a guest follows their host by whichever way the host answers, and leaves w
   expect(await db().person.count({ where: { name: "Alex Young" } })).toBe(0)
 })
 
-test("the form refuses answers after its last day, too many guests, and another's guest", async () => {
+test("the form refuses answers after its last day, too many guests, and another's guest", { tags: "ci" }, async () => {
   const { answer, openForm, idOf } = await published()
   await openForm({ lastDay: "2027-01-05" })
   const guest = { name: "Al", diet: "", answers: {} }
@@ -188,7 +189,7 @@ test("a deleted question comes back with its answers", async () => {
   expect(await table()).toEqual(before)
 })
 
-test("door staff see days, sessions and seats, but no replies and no meals", async () => {
+test("door staff see days, sessions and seats, but no replies and no meals", { tags: "ci" }, async () => {
   const { eventId, list } = await published()
   const door = await makeUser("door", "DOOR")
   await db().eventMember.create({ data: { eventId, userId: door.id } })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
 import { withdrawLeave } from "@/lib/core/leave/store/request"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from "vitest"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
 import { changeSignUp } from "@/lib/core/guest-list/store/change-sign-up"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { FORMS } from "@/app/p/[link]/forms/forms"
 import { personalUnitPage } from "@/app/p/[link]/unit/personal-link"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { deskFor } from "@/lib/day/attendance/queries/desk"
 import { readRoll } from "@/lib/day/attendance/queries/roll"

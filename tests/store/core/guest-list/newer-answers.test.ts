@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
 import { askLeave } from "@/lib/core/leave/store/request"
@@ -93,7 +94,7 @@ test("an old list does not overrule an answer that an export has repeated since"
   expect((await forum.ann()).Reply).toBe("Declined")
 })
 
-test("a list changes what a list gave, and cells that were always empty erase nothing", async () => {
+test("a list changes what a list gave, and cells that were always empty erase nothing", { tags: "ci" }, async () => {
   const forum = await invited()
   await forum.importList({ Workshop: "Coins" })
   expect((await forum.ann()).Workshop).toBe("Coins")

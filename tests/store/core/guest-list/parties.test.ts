@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from "vitest"
 import { FORMS } from "@/app/p/[link]/forms/forms"
 import { GET as replyForm } from "@/app/p/[link]/reply/route"
@@ -185,7 +186,7 @@ async function gala() {
   return { ...forum, replies }
 }
 
-test("the reply form answers for a partner without an address, and for nobody else", async () => {
+test("the reply form answers for a partner without an address, and for nobody else", { tags: "ci" }, async () => {
   const { answer, idOf, byIds, table, replies, delegateOf } = await gala()
   const partners = async (name, reply, answers = {}) => [{ id: await idOf(name), reply, answers, diet: "No nuts" }]
   const shown = async (name) => (await replyPageFor(await delegateOf(name), NOW)).partners
@@ -313,7 +314,7 @@ test("a couple with one address gets one notice, and either answers for the othe
   expect((await read("Al Orr")).match(/Bo Orr at Dinner/g)).toHaveLength(1)
 })
 
-test("apologies ask about the guests, and cover a partner only on request", async () => {
+test("apologies ask about the guests, and cover a partner only on request", { tags: "ci" }, async () => {
   const { read, apologise, declined, idOf } = await couples()
   expect(await read("Cy Fox", "?leave=event")).toContain("Di Fox still comes")
   expect(await read("Al Orr", "?leave=event")).toContain("Bo Orr cannot come either")

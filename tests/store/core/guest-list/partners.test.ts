@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { mergePersons } from "@/lib/core/directory/store/merge"
 import { personalCopy } from "@/lib/core/guest-list/queries/personal-copy"
@@ -83,7 +84,7 @@ test("an edit is recorded, outlasts the same file, and is undone", async () => {
   expect(await links(eventId)).toEqual(["ac", "ca"])
 })
 
-test("a partner is somebody else on this list, set by somebody who may edit people", async () => {
+test("a partner is somebody else on this list, set by somebody who may edit people", { tags: "ci" }, async () => {
   const { eventId, addPeople, setCell, idOf } = await conference()
   accepted(await addPeople(`${COUPLE}\nCy Fox,d@example.org,`))
   for (const given of ["Al Orr", "Cy Fox", "Nobody Known"])
@@ -108,7 +109,9 @@ test("an export changes nothing in its own event, and restores cleared partners 
   expect(await links(eventId)).toEqual(["ab", "ba"])
 })
 
-test("partners outlast an event file, a removal that is undone and a merge; erasure leaves no trace", async () => {
+test("partners outlast an event file, a removal that is undone and a merge; erasure leaves no trace", {
+  tags: "ci",
+}, async () => {
   const { actor, eventId, event, addPeople, idOf, undo } = await conference()
   accepted(await addPeople(COUPLE))
   const [al, bo] = await Promise.all(["Al Orr", "Bo Orr"].map(idOf))

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from "vitest"
 import { readReply } from "@/app/_link/reply-fields"
 import { FORMS } from "@/app/p/[link]/forms/forms"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
 import { createMeeting } from "@/lib/core/meetings/store/create"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { rosterPersonFor } from "@/lib/core/people/queries/roster"
 import { updateParticipant } from "@/lib/core/people/store/edit"

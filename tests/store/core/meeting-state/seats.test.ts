@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { storedHall } from "@/lib/core/venues/rules/stored"

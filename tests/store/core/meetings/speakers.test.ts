@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { importScheduleFile } from "@/lib/cli/demo/import-files"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, describe, expect, it } from "vitest"
 import { delegateByToken, type LinkedDelegate } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
@@ -170,7 +171,7 @@ describe("substitutes", () => {
 })
 
 describe("deciding", () => {
-  it("is for somebody else than who entered it, unless the event allows it", async () => {
+  it("is for somebody else than who entered it, unless the event allows it", { tags: "ci" }, async () => {
     await answer("李龚", null, { answer: "LEAVE", reason: "住院" })
     expect(codeOf(await decide("APPROVED", "", session.organiser))).toBe("entered_by_yourself")
     const settings = { leaveNeedsSecondPerson: false }
@@ -181,7 +182,7 @@ describe("deciding", () => {
   const approval = async () =>
     (await answersIn(session.eventId)).get(idOf("李龚"))?.findLast((said) => said.approval)?.approval
 
-  it("can be entered for a leader, and the record names both", async () => {
+  it("can be entered for a leader, and the record names both", { tags: "ci" }, async () => {
     await answer("李龚", null, { answer: "LEAVE", reason: "住院" })
     const entered = { decision: "APPROVED", note: "", decidedBy: "李秋实" } as const
     accepted(await decidePresence(session.organiser, (await asked())[0]?.id ?? "", entered, NOW))
@@ -189,7 +190,7 @@ describe("deciding", () => {
     expect(await rowOf("李龚", null)).toMatchObject({ decidedByName: "李秋实", enteredByName: session.organiser.name })
   })
 
-  it("is not for the absent person, unless the office allows it", async () => {
+  it("is not for the absent person, unless the office allows it", { tags: "ci" }, async () => {
     const { personId } = await db().participation.findUniqueOrThrow({ where: { id: idOf("李龚") } })
     await db().user.update({ where: { id: session.second.id }, data: { personId } })
     accepted(await ask("李龚", "day:2027-01-14"))
@@ -200,7 +201,7 @@ describe("deciding", () => {
     expect(await approval()).toMatchObject({ how: "own", name: session.second.name })
   })
 
-  it("is for those who run the event; a refusal says why", async () => {
+  it("is for those who run the event; a refusal says why", { tags: "ci" }, async () => {
     accepted(await ask("李龚", "day:2027-01-14"))
     expect(codeOf(await decide("APPROVED", "", session.clerk))).toBe("not_allowed")
     expect(codeOf(await decide("APPROVED", "", session.outsider))).toBe("no_such_leave")
@@ -245,7 +246,7 @@ describe("leave from a part of the event", () => {
     expect(await asked()).toHaveLength(1)
   })
 
-  it("is one's own: others neither see it nor take it back", async () => {
+  it("is one's own: others neither see it nor take it back", { tags: "ci" }, async () => {
     accepted(await ask("李龚", "day:2027-01-14"))
     const [leave] = await asked()
     expect(await ownRequests(await delegate("王伟"))).toEqual([])
@@ -254,7 +255,7 @@ describe("leave from a part of the event", () => {
     expect(await asked()).toEqual([])
   })
 
-  it("needs a reason, a day of the event and a meeting of it", async () => {
+  it("needs a reason, a day of the event and a meeting of it", { tags: "ci" }, async () => {
     expect(codeOf(await ask("李龚", "day:2027-01-13", ""))).toBe("leave_needs_reason")
     expect(codeOf(await ask("李龚", "day:2027-01-15"))).toBe("no_such_day")
     expect(codeOf(await ask("李龚", `meeting:${session.eventId}`))).toBe("no_such_meeting")

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, test } from "vitest"
 import { membersOn } from "@/lib/core/directory/queries/bodies"
 import { endMember } from "@/lib/core/directory/store/members"
@@ -57,7 +58,9 @@ async function confirmed(...names: string[]) {
   return body
 }
 
-test("the order is proposed from the office's own leaders, and an organiser does not see or confirm what is closed to them", async () => {
+test("the order is proposed from the office's own leaders, and an organiser does not see or confirm what is closed to them", {
+  tags: "ci",
+}, async () => {
   await bodyWith(office.admin, "常委会", LIST, { restricted: true })
   await db().person.create({ data: { name: "秦思远", unit: "县人大常委会办公室", post: "主任" } })
   await db().person.create({ data: { name: "外人", unit: "市人大常委会", post: "主任" } })
@@ -82,7 +85,7 @@ test("a confirmed order asks again when leaders come or go, and refuses what was
   expect([await order(), await asked()]).toEqual(["confirmed 郑怀远 丁一", []])
 })
 
-test("the order follows a merge, a split and an erasure", async () => {
+test("the order follows a merge, a split and an erasure", { tags: "ci" }, async () => {
   const { member } = await confirmed("郑怀远", "高峰", "林素芬")
   const { id: keptId } = await db().person.create({ data: { name: "高锋" } })
   const { mergeId } = accepted(await mergePersons(office.admin, { keptId, goneIds: [member("高峰").personId] }, MONDAY))

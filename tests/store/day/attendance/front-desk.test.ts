@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from "vitest"
 import { GET as helperDesk, POST as postToDesk } from "@/app/p/[link]/desk/route"
 import { GET as ownSheet } from "@/app/p/[link]/tasks/route"
@@ -69,7 +70,7 @@ test("the desk shows who is expected today, with their days, choices, rooms and 
   for (const typed of ["reed", code]) expect(findAtDesk(await lines(), typed)).toMatchObject([{ name: "Tom Reed" }])
 })
 
-test("a check-in counts for its day, keeps its first time, and can be taken back", async () => {
+test("a check-in counts for its day, keeps its first time, and can be taken back", { tags: "ci" }, async () => {
   const { checkIn, lines, whoCame } = await frontDesk()
   accepted(await checkIn("Ann Young"))
   accepted(await checkIn("Ann Young", {}, new Date(`${THURSDAY}T11:00:00Z`)))
@@ -96,7 +97,9 @@ test("one list has those who came by the desk, by a session's door, and as a wal
   expect(await whoCame()).not.toHaveProperty("Ann Young")
 })
 
-test("only those who may check people in have the desk, and only for their event's people", async () => {
+test("only those who may check people in have the desk, and only for their event's people", {
+  tags: "ci",
+}, async () => {
   const { eventId, door, idOf } = await frontDesk()
   const input = { eventId, day: THURSDAY, ids: [await idOf("Ann Young")], isHere: true }
   for (const [user, code] of [
@@ -177,7 +180,9 @@ async function staffedDesk() {
   }
 }
 
-test("a helper's link opens the desk only during a shift that the organiser has chosen for it", async () => {
+test("a helper's link opens the desk only during a shift that the organiser has chosen for it", {
+  tags: "ci",
+}, async () => {
   const { read, post, setOpen, time, whoCame } = await staffedDesk()
   const isOpen = async () => [(await read(helperDesk, "?q=young")).includes("Ann Young"), await post("Ann Young")]
   expect(await read(ownSheet)).not.toContain('/desk"')
@@ -200,7 +205,7 @@ test("a helper's link opens the desk only during a shift that the organiser has 
   expect(await isOpen()).toEqual([false, false])
 })
 
-test("whoever plans shifts but not the check-in cannot give a shift the desk", async () => {
+test("whoever plans shifts but not the check-in cannot give a shift the desk", { tags: "ci" }, async () => {
   const { eventId, save } = await staffedDesk()
   const clerk = await makeUser("clerk", "CLERK", { eventId })
   await db().eventMember.updateMany({ where: { userId: clerk.id }, data: { areas: ["tasks"] } })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { tellAboutCars } from "@/lib/cars/cars/store/tell"
 import { makeOfficeRoster } from "@/lib/cli/demo/office-roster"
@@ -66,7 +67,9 @@ const officeOnDuty = cachedFixture(async () => {
   return { ...session, persons, ids, wish, bodyId }
 })
 
-test("organisers keep the office's roster and clerks read it, without meeting an event or a new phone number", async () => {
+test("organisers keep the office's roster and clerks read it, without meeting an event or a new phone number", {
+  tags: "ci",
+}, async () => {
   const { organiser, outsider, clerk, event, staff, persons, wish, bodyId } = await officeOnDuty()
   const [admin, door] = [await makeUser("admin", "ADMINISTRATOR"), await makeUser("door", "DOOR")]
   const desks = await Promise.all([outsider, clerk, door].map((actor) => dutyFor(actor, OFFICE_ID, EVE)))
@@ -129,7 +132,9 @@ test("organisers keep the office's roster and clerks read it, without meeting an
   expect((await dutyFactsOf(event)).elsewhere).toHaveLength(58)
 })
 
-test("a member's standing link and calendar lead to their shifts, and retention waits until they have left", async () => {
+test("a member's standing link and calendar lead to their shifts, and retention waits until they have left", {
+  tags: "ci",
+}, async () => {
   const { organiser, persons, ids } = await officeOnDuty()
   const [personId = ""] = persons
   accepted(await issueStandingLink(organiser, { personId }, EVE))
@@ -156,7 +161,9 @@ test("a member's standing link and calendar lead to their shifts, and retention 
   expect(await dutyFor(byLink, OFFICE_ID, EVE)).toBeNull()
 })
 
-test("an event starts a plan of the office, whose owners are told wherever they are listed", async () => {
+test("an event starts a plan of the office, whose owners are told wherever they are listed", {
+  tags: "ci",
+}, async () => {
   const { organiser, clerk, event, eventId, staff, persons, ids } = await officeOnDuty()
   const [ownerId = "", backupId = ""] = persons.map((personId) => ids[personId])
   const people = { ownerId, backupId, phone: "5550100" }
@@ -260,7 +267,9 @@ test("a shift that is not taken over in time waits on Today for the planners and
   expect(await today(organiser, "08:42")).toHaveLength(1)
 })
 
-test("a text about duty or a car gives the office's number as its contact, and none from the directory", async () => {
+test("a text about duty or a car gives the office's number as its contact, and none from the directory", {
+  tags: "ci",
+}, async () => {
   const { organiser, outsider, persons, wish } = await officeOnDuty()
   const admin = await makeUser("admin", "ADMINISTRATOR")
   const names = ["丙排班", "丁审批", "乙调度"]

@@ -1,3 +1,4 @@
+// @module-tag long
 import { randomUUID } from "node:crypto"
 import { expect, test } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
@@ -100,7 +101,9 @@ test("bags follow the seats, and a new version names the copies to replace until
   expect((await paper(materialId)).outdated).toEqual([idOf("赵四")])
 })
 
-test("a numbered copy comes back once, and its meeting closes over a missing one only with a signature", async () => {
+test("a numbered copy comes back once, and its meeting closes over a missing one only with a signature", {
+  tags: "ci",
+}, async () => {
   const { eventId, organiser, meetingId, save, paper, setState, printed, byLink, idOf, session } = await office()
   const { materialId } = accepted(await save({ secrecy: "secret", form: "numbered", collectorIds: [idOf("周海燕")] }))
   const input = { eventId, materialId }
@@ -148,7 +151,7 @@ test("a numbered copy comes back once, and its meeting closes over a missing one
   expect(await printed({ kind: "copies", material: materialId })).toContain("CL9N004")
 })
 
-test("nothing of a secret is stored, and nothing of a file that cannot be read", async () => {
+test("nothing of a secret is stored, and nothing of a file that cannot be read", { tags: "ci" }, async () => {
   const { eventId, organiser, save } = await office()
   expect(codeOf(await save({ secrecy: "secret", form: "numbered", title: "人事安排" }))).toBe("secret_has_no_words")
   expect(codeOf(await save({ title: "人事安排（机密）" }))).toBe("words_marked_secret")
@@ -181,7 +184,9 @@ test("nothing of a secret is stored, and nothing of a file that cannot be read",
   ])
 })
 
-test("readers get a page that was drawn once with their own name, keep their notes to themselves, and lose access in time", async () => {
+test("readers get a page that was drawn once with their own name, keep their notes to themselves, and lose access in time", {
+  tags: "ci",
+}, async () => {
   const { eventId, organiser, meetingId, byLink, idOf } = await office()
   const materialId = await readablePaper(organiser, { eventId, meetingId }, NOW)
   const wang = byLink("王伟")

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeAll, expect, test, vi } from "vitest"
 import { POST, GET as partPage } from "@/app/s/[token]/handling/[assignmentId]/route"
 import { GET as listPage } from "@/app/s/[token]/handling/route"

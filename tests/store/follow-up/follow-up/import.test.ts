@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, beforeEach, expect, test } from "vitest"
 import { openQuestions } from "@/lib/core/imports/schema/preview"
 import { previewLedger } from "@/lib/follow-up/follow-up/queries/import"
@@ -127,7 +128,7 @@ test("undo names the items that were changed since and leaves them whole, with t
   expect((await items()).map(({ title }) => title)).toEqual(["清淤", "修桥", "绿化"])
 })
 
-test("past imports are listed with their counts, and only their author undoes them", async () => {
+test("past imports are listed with their counts, and only their author undoes them", { tags: "ci" }, async () => {
   accepted(await take(JUNE, LEADS))
   accepted(await take(JULY))
   const listed = async (actor: UserActor) => (await pastImportsFor(actor, "follow-up", "follow_up.import")).imports

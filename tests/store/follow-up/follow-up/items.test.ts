@@ -1,3 +1,4 @@
+// @module-tag long
 import fc from "fast-check"
 import { beforeAll, expect, test } from "vitest"
 import { deleteUnit, mergeUnits } from "@/lib/core/directory/store/units"
@@ -75,7 +76,9 @@ beforeAll(async () => {
   await db().user.update({ where: { id: clerk.id }, data: { personId: ownerId } })
 })
 
-test("an item goes from its hand-over to a second look, and the circular keeps the figures of its day", async () => {
+test("an item goes from its hand-over to a second look, and the circular keeps the figures of its day", {
+  tags: "ci",
+}, async () => {
   const { id, unitId } = accepted(await open("2025-03-03"))
   const unit = linkOf(unitId)
   const other = accepted(await open("2025-03-03", { title: "修路", unit: "县交通局", ownerId: null }))
@@ -115,7 +118,9 @@ test("an item goes from its hand-over to a second look, and the circular keeps t
   expect((await textInFile(Buffer.from(paper.bytes))).replace(/\s/g, "")).toContain("已销号1项，占50%")
 })
 
-test("no steps of any role let a doer close their own item, and the ledger of each day stays what the page showed", async () => {
+test("no steps of any role let a doer close their own item, and the ledger of each day stays what the page showed", {
+  tags: "ci",
+}, async () => {
   const move = fc.record({
     by: fc.nat(4),
     kind: fc.constantFrom(...MOVE_KINDS, "done", "done", "close", "pass" as const),
@@ -223,7 +228,9 @@ test("a search goes by deadline, deputies are no leaders, a clerk's acceptance s
   })
 })
 
-test("evidence that is marked as secret is refused with its step or correction, and no file of it is stored", async () => {
+test("evidence that is marked as secret is refused with its step or correction, and no file of it is stored", {
+  tags: "ci",
+}, async () => {
   const day = "2026-11-02"
   const { id, unitId } = accepted(await open(day))
   const unit = linkOf(unitId)
@@ -237,7 +244,9 @@ test("evidence that is marked as secret is refused with its step or correction, 
   expect(await db().followUpFile.count({ where: { stepId } })).toBe(0)
 })
 
-test("who may not close an item may not strike it out, and a stand-in only where the office allows it", async () => {
+test("who may not close an item may not strike it out, and a stand-in only where the office allows it", {
+  tags: "ci",
+}, async () => {
   const day = "2032-03-02"
   const { id: personId } = await db().person.create({ data: { name: "承办主任" } })
   const owner = await makeUser("owner", "ORGANISER", { personId })
@@ -252,7 +261,9 @@ test("who may not close an item may not strike it out, and a stand-in only where
   expect(steps.at(-1)).toMatchObject({ kind: "withdraw", selfApproved: true })
 })
 
-test("an organiser does not stand in for the supervisor of their own item, and a new supervisor is in its history", async () => {
+test("an organiser does not stand in for the supervisor of their own item, and a new supervisor is in its history", {
+  tags: "ci",
+}, async () => {
   const day = "2032-03-03"
   const { id: personId } = await db().person.create({ data: { name: "承办科长" } })
   const owner = await makeUser("own-item", "ORGANISER", { personId })
@@ -272,7 +283,9 @@ test("an organiser does not stand in for the supervisor of their own item, and a
   expect(stepText(step, [], words)).toBe("administrator将督办人改为administrator")
 })
 
-test("a circular is not issued by its only author, unless the office allows it, which its paper then says", async () => {
+test("a circular is not issued by its only author, unless the office allows it, which its paper then says", {
+  tags: "ci",
+}, async () => {
   const [month, now] = ["2032-04", on("2032-04-30")]
   accepted(await draftCircular(supervisor, { month }, now))
   const issue = () => issueCircular(supervisor, { month, revision: 0 }, now)

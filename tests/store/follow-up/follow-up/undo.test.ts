@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { placesInOffice } from "@/lib/core/directory/store/office-list"
 import { previewLedger } from "@/lib/follow-up/follow-up/queries/import"
@@ -77,7 +78,9 @@ test("each change of the ledger is one step that goes back and forth, with its f
   )
 })
 
-test("whoever heard of a step hears of its undo; a reminder is not in the way, but a colleague and a circular are", async () => {
+test("whoever heard of a step hears of its undo; a reminder is not in the way, but a colleague and a circular are", {
+  tags: "ci",
+}, async () => {
   accepted(await open("修路", "05-06"))
   const opened = await newestStep()
   accepted(await enter(supervisor, "修路", "05-07", { kind: "extend", deadline: "5个工作日" }))

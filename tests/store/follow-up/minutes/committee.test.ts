@@ -1,3 +1,4 @@
+// @module-tag long
 import mammoth from "mammoth"
 import { expect, test } from "vitest"
 import { enterAttendance } from "@/lib/day/attendance/store/enter"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync } from "node:fs"
 import mammoth from "mammoth"
 import { expect, test } from "vitest"
@@ -59,7 +60,9 @@ async function begun(name: string, blocks: Block[]) {
 }
 const DECIDED: Block = { id: "d", kind: "decision", text: "请县交通局于3月底前修通南坪公路。" }
 
-test("minutes have votes under their items, tables and prose, ask about gaps, and give a 审议意见", async () => {
+test("minutes have votes under their items, tables and prose, ask about gaps, and give a 审议意见", {
+  tags: "ci",
+}, async () => {
   const { organiser, checker, eventId, meetingId, partId, people, read, seen, answer } = await begun("prose", [
     { id: "s", kind: "text", text: "会议听取了县长所作的报告。会议认为，成效明显。" },
     { id: "t", kind: "text", text: "张三：危桥要改造。" },
@@ -258,7 +261,7 @@ test("an opinion is signed as its signer has worded it, until the minutes change
   expect(await opinion()).toMatchObject({ signed: { isStale: true }, body: [{ text: DECIDED.text }] })
 })
 
-test("a unit that is known only from its people is read by those who see them", async () => {
+test("a unit that is known only from its people is read by those who see them", { tags: "ci" }, async () => {
   const { organiser, read } = await begun("units", [DECIDED])
   const admin = await makeUser("chief", "ADMINISTRATOR")
   const other = await db().event.create({
@@ -272,7 +275,9 @@ test("a unit that is known only from its people is read by those who see them", 
   expect([await unitsRead(admin), await unitsRead(organiser)]).toEqual([["县水利局"], []])
 })
 
-test("minutes that were signed in the first wording are neither stale nor changed, and are corrected in it", async () => {
+test("minutes that were signed in the first wording are neither stale nor changed, and are corrected in it", {
+  tags: "ci",
+}, async () => {
   const { organiser, checker, meetingId, partId, read, seen, answer } = await begun("listed", [DECIDED])
   await answer({ owner: "何建军" })
   const acceptedGaps = gapsKey(paperGapsOf(await read()).toSign)

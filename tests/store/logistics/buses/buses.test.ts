@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from "vitest"
 import { recordReturn } from "@/lib/core/leave/store/periods"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
@@ -146,7 +147,9 @@ test("next year's copy gives a bus to whoever lost theirs by a leave", async () 
   expect(shuttles[0].runs[0].riders.map(nameOf)).toEqual(["周海燕", "李龚", "王伟"])
 })
 
-test("riders are shared out, moved by hand and told; the leader counts them; the run sheet has the buses", async () => {
+test("riders are shared out, moved by hand and told; the leader counts them; the run sheet has the buses", {
+  tags: "ci",
+}, async () => {
   const { eventId, event, organiser, clerk, outsider, opening, idOf, desk, save, riders, ownLines, busIds } =
     await withBuses()
   expect(await riders()).toEqual([

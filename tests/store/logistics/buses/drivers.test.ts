@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { smallFleet } from "@/lib/cli/demo/parts/cars"
 import { deleteMeeting } from "@/lib/core/meetings/store/remove"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, expect, test, vi } from "vitest"
 import { enterAttendanceAction } from "@/app/(office)/events/[eventId]/attendance/actions"
 import { changeMeetingStateAction } from "@/app/(office)/events/[eventId]/meeting-state/actions"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { updateEvent } from "@/lib/core/events/store/update"
 import { lodgingFor, misfitsIn } from "@/lib/logistics/lodging/queries/page-data"
@@ -71,7 +72,7 @@ const mealsOf = async ({ eventId }: Session): Promise<string[]> =>
     ({ startsAt, name }) => `${new Date(startsAt.getTime() + 8 * 3_600_000).getUTCDate()}${name}`,
   )
 
-test("a session that is prolonged lacks nights and meals, and one press adds each", async () => {
+test("a session that is prolonged lacks nights and meals, and one press adds each", { tags: "ci" }, async () => {
   const s = await catered()
   expect(await found(s)).toEqual([])
   await setDays(s, "2027-01-13", "2027-01-15")

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { previewLodgingFile } from "@/lib/logistics/lodging/queries/import"
 import { lodgingFor } from "@/lib/logistics/lodging/queries/page-data"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { moveGuests } from "@/lib/logistics/lodging/store/stays"
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { toMinutes } from "@/lib/kernel/interval"
 import { schedulePart } from "@/lib/logistics/meals/queries/arrangements"
@@ -60,7 +61,7 @@ async function withLunches() {
   return { ...late, ...late.session, event, first, ask, order }
 }
 
-test("a sitting is planned, ordered, changed and served, and each slip gets its sentence", async () => {
+test("a sitting is planned, ordered, changed and served, and each slip gets its sentence", { tags: "ci" }, async () => {
   const { eventId, event, organiser, clerk, idOf, first, ask, order } = await withLunches()
   const save = (more: object, actor = organiser) =>
     saveSitting(

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { printSlips } from "@/lib/cars/car-accounts/store/papers"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
@@ -106,7 +107,7 @@ test("programme, meals, cars and rooms move with a visit, keep their vehicles, a
   expect(await db().trip.count({ where: { state: "PLANNED" } })).toBe(0)
 })
 
-test("what cannot move is named, and then nothing moves", async () => {
+test("what cannot move is named, and then nothing moves", { tags: "ci" }, async () => {
   const visit = await twoDays("望江县人大常委会", 16, "301")
   await twoDays("东川县人大常委会", 18, "301")
   const before = await visit.days()

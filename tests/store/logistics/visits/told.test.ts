@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { THE_PROGRAM } from "@/lib/kernel/actor"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { must } from "@/lib/cli/demo/must"
 import { findPersons } from "@/lib/core/directory/queries/people"
@@ -99,7 +100,9 @@ async function reception(unit: string) {
   return { eventId, fields, hostIds, letter }
 }
 
-test("a reception needs its letter and its approval, and once settled changes only by further entries", async () => {
+test("a reception needs its letter and its approval, and once settled changes only by further entries", {
+  tags: "ci",
+}, async () => {
   const { eventId, fields, letter, hostIds } = await reception("临江市人大常委会")
   expect(await createVisit(clerk, createVisitInput.parse(fields), BEFORE)).toEqual({ ok: true, value: { eventId } })
   const ask = () => askApproval(clerk, { eventId, approverId: checker.id }, BEFORE)
@@ -193,7 +196,9 @@ test("a reception needs its letter and its approval, and once settled changes on
   expect(await paper("list")).not.toContain("顾明远")
 })
 
-test("a visit is known to its members, its programme to the office, and its guests to no directory", async () => {
+test("a visit is known to its members, its programme to the office, and its guests to no directory", {
+  tags: "ci",
+}, async () => {
   const { eventId } = await reception("青川县人大常委会")
   const stranger = await makeUser("周海燕", "ORGANISER")
   const door = await makeUser("门岗", "DOOR", { eventId })
@@ -307,7 +312,9 @@ test("each forbidden item is named with the rule that forbids its kind", async (
   ])
 })
 
-test("a scan that is marked as secret, in its name or on a page, is refused with its letter", async () => {
+test("a scan that is marked as secret, in its name or on a page, is refused with its letter", {
+  tags: "ci",
+}, async () => {
   const { eventId, letter } = await reception("望江县人大常委会")
   for (const file of [new File(["%PDF-1.7"], "机密函.pdf"), markedPdf()])
     expect(codeOf(await saveLetter(clerk, { ...letter, file }, BEFORE))).toBe("file_marked_secret")

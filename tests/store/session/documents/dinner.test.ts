@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { importRoomsFile, importRosterFile, importScheduleFile } from "@/lib/cli/demo/import-files"
 import { must } from "@/lib/cli/demo/must"
@@ -117,7 +118,9 @@ test("after two drop-outs and a late couple, only the changed cards are printed 
   expect(await page()).toMatchObject({ stale: [], sheet: { sheets: [], cards: { print: [], remove: [] } } })
 })
 
-test("meal marks need the right to see personal data, are not stored, and go out of date with the meal", async () => {
+test("meal marks need the right to see personal data, are not stored, and go out of date with the meal", {
+  tags: "ci",
+}, async () => {
   const { eventId, questionId, seat, publish, print, page, ask, when } = await makeDinner("Supper")
   await seat()
   await publish(1)

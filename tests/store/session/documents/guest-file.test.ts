@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { writtenBy } from "@/lib/core/imports/schema/preview"
 import { setSortAs } from "@/lib/core/people/store/name-order"

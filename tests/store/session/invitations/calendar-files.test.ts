@@ -1,3 +1,4 @@
+// @module-tag long
 import { readdirSync } from "node:fs"
 import ICAL from "ical.js"
 import { afterAll, beforeAll, expect, test, vi } from "vitest"

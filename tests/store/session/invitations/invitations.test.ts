@@ -1,3 +1,4 @@
+// @module-tag long
 import { execFileSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -188,7 +189,9 @@ it.runIf(isInstalled("khal"))("a real calendar moves the entry and calls it off 
 
 const receive = (...lines: string[]) => imap.mails.push({ source: lines.join("\r\n"), flags: "" })
 
-it("reads a calendar's answer into the receipts, but not from a stranger or for an older time", async () => {
+it("reads a calendar's answer into the receipts, but not from a stranger or for an older time", {
+  tags: "ci",
+}, async () => {
   const [first] = await arrived()
   await changeDebate(MOVED)
   for (const [who, sequence, state] of [

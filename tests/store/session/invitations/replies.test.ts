@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, onTestFinished, test, vi } from "vitest"
 import { loadMailRenderer } from "@/lib/core/notices/queries/mail-renderer"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
@@ -120,7 +121,7 @@ test("an answer to a single meeting counts after new words, but not after a new 
   expect(await unused()).toMatchObject([{ detail: expect.stringContaining("earlier version") }])
 })
 
-test("an answer that is not recorded waits for the organiser until it is marked as seen", async () => {
+test("an answer that is not recorded waits for the organiser until it is marked as seen", { tags: "ci" }, async () => {
   const { answer, unused, edit, on, deliver, invitations, admin, pass } = await answeringOffice()
   const sent = invitations.Bob
   accepted(await edit(await on("2027-03-15"), "one", { from: "11:00", to: "12:00" }))

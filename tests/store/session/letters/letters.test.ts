@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, it } from "vitest"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -47,7 +48,9 @@ async function moveDebate(time = "15:00"): Promise<void> {
   await raiseDraft(db(), session.eventId)
 }
 
-it("needs a second person, loses its signature by an edit, follows the plan, and is frozen once sent", async () => {
+it("needs a second person, loses its signature by an edit, follows the plan, and is frozen once sent", {
+  tags: "ci",
+}, async () => {
   const id = await draft("meeting", session.debate)
   expect(codeOf(await signLetter(session.organiser, await seen(id), NOW))).toBe("letter_own")
   expect(codeOf(await signLetter(session.organiser, { ...(await seen(id)), onPaperBy: "周明" }, NOW))).toBe(
@@ -136,7 +139,7 @@ it("takes only a document of its size as an annex, and hands it on unchanged", a
   expect(await letterFile(await draft(), fileId)).toBeNull()
 })
 
-it("refuses an annex that is marked as secret, and stores nothing", async () => {
+it("refuses an annex that is marked as secret, and stores nothing", { tags: "ci" }, async () => {
   const id = await draft()
   for (const file of [new File(["%PDF-1.7"], "机密★1年 人事安排.pdf"), markedPdf()])
     expect(codeOf(await edit(id, { edit: "attach", file }))).toBe("file_marked_secret")

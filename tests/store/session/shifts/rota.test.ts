@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest"
 import { GET as calendar } from "@/app/p/[link]/calendar.ics/route"
 import { GET as sheet } from "@/app/p/[link]/tasks/route"
@@ -169,7 +170,9 @@ test("an invitation names the shift that comes before the first session", async 
   ).toEqual(["张三"])
 })
 
-test("of three who take the last place at once, one gets it, and can give it back until shortly before", async () => {
+test("of three who take the last place at once, one gets it, and can give it back until shortly before", {
+  tags: "ci",
+}, async () => {
   const { addShift, send, as, holders, eventId, organiser } = await withHelpers()
   const shiftId = await addShift("签到台", "08:00-10:00", [], { needed: 1 })
   const other = await addShift("门岗", "09:00-11:00")
@@ -284,7 +287,9 @@ test("an undo tells the helper, and does not overfill a shift", async () => {
   expect([await holders(shiftId), Object.keys(await takeMails())]).toEqual([["何苗"], ["何苗"]])
 })
 
-test("pasted helpers are the people whom the event has, and only their own details can be corrected", async () => {
+test("pasted helpers are the people whom the event has, and only their own details can be corrected", {
+  tags: "ci",
+}, async () => {
   const { page, ids, eventId, organiser } = await withHelpers()
   const paste = (lines: string) => addHelpers(organiser, { eventId, personIds: [], lines }, NOW)
   expect(accepted(await paste("何苗 13900001111\n王伟\n林木\n林木")).count).toBe(2)
@@ -298,7 +303,7 @@ test("pasted helpers are the people whom the event has, and only their own detai
   expect(people.find(({ name }) => name === "苏波").email).toBe("new@example.org")
 })
 
-test("another event's shifts, people and meetings read as not found", async () => {
+test("another event's shifts, people and meetings read as not found", { tags: "ci" }, async () => {
   const { addShift, form, eventId, organiser, outsider } = await withHelpers()
   const shiftId = await addShift("签到台", "08:00-10:00")
   const other = await smallSession("2")

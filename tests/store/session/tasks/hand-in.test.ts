@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { GET, POST } from "@/app/p/[link]/tasks/route"
 import { db } from "@/lib/platform/db"
@@ -78,7 +79,7 @@ test("the page says in words why a marked file was refused", async () => {
   )
 })
 
-test("somebody else's task is not found, and a body that is no form is bad input", async () => {
+test("somebody else's task is not found, and a body that is no form is bad input", { tags: "ci" }, async () => {
   const { owner, addTask, addStaff } = await plenaryWithStaff()
   const taskId = await addTask("检查会标", { proof: "photo" })
   for (const { link } of [await addStaff("郭勇"), (await plenaryWithStaff()).owner])

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
@@ -78,7 +79,9 @@ test("open tasks go to their backups in one step, which can be undone", async ()
   expect(taskRecord.array().parse(await tasks())).toEqual(taskRecord.array().parse(before))
 })
 
-test("deleted tasks come back with their predecessors, and another event's cannot be touched", async () => {
+test("deleted tasks come back with their predecessors, and another event's cannot be touched", {
+  tags: "ci",
+}, async () => {
   const { eventId, organiser, tasks, undo } = await withTasks("c")
   const before = await tasks()
   const input = editTasksInput.parse({ eventId, taskIds: before.slice(0, 5).map(({ id }) => id), remove: true })
@@ -108,7 +111,9 @@ test("the owner is reminded once and not at night, the leading official two hour
   expect(await mailsAt("15:00")).toEqual([1, 1])
 })
 
-test("a gate with red findings takes a reason, and opens again for a new one until that is mended", async () => {
+test("a gate with red findings takes a reason, and opens again for a new one until that is mended", {
+  tags: "ci",
+}, async () => {
   const { eventId, organiser, head } = await withTasks("f")
   const event = await head()
   const gate = async () => (await readinessIn(event)).gates[0]

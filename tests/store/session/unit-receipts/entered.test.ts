@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, test } from "vitest"
 import { withdrawLeave } from "@/lib/core/leave/store/request"
 import type { DelegateActor } from "@/lib/kernel/actor"

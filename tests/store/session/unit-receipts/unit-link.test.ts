@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
 import { takeForm } from "@/app/p/[link]/forms/take-form"
@@ -97,7 +98,9 @@ async function meetingWith(unit: string, day: string) {
   }
 }
 
-test("the directory's contact reads the notice and answers for the unit's people, and for nobody else", async () => {
+test("the directory's contact reads the notice and answers for the unit's people, and for nobody else", {
+  tags: "ci",
+}, async () => {
   const { page, home, say, rowOf } = await meetingWith("交通局", "2027-03-09")
   expect(await home()).toContain("2 人尚未回执")
   const list = await textOf(await page())
@@ -144,7 +147,9 @@ test("after a move a unit's yes is marked and counts once it is given again, and
   expect((await request()).due).toEqual(new Date("2027-03-11T01:00:00Z"))
 })
 
-test("an appointed liaison replaces the directory's, and the unit's page is not their own notice", async () => {
+test("an appointed liaison replaces the directory's, and the unit's page is not their own notice", {
+  tags: "ci",
+}, async () => {
   const { page, say, rowOf, appoint } = await meetingWith("林业局", "2027-03-12")
   await appoint("王甲")
   const link = (await page()).headers.get("location").split("/")[2]

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, describe, expect, it, vi } from "vitest"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { eventFor } from "@/lib/core/events/queries/access"
@@ -68,7 +69,7 @@ const settle = (how: "own" | "unit" | "adopt", member: UnitMember) =>
   settleReply(session.organiser, { eventId, participationId: member.id, how, seen: memberSeen(member) }, now)
 
 describe("a unit's receipt", () => {
-  it("is taken whole or not at all, only from its liaison and for its people", async () => {
+  it("is taken whole or not at all, only from its liaison and for its people", { tags: "ci" }, async () => {
     expect(codeOf(await unitSays({ 王伟: ATTEND }, "李龚"))).toBe("not_allowed")
     expect(codeOf(await unitSays({ 王伟: ATTEND, 张三: ATTEND }))).toBe("no_such_person")
     expect(
@@ -159,7 +160,7 @@ describe("leave goes to the head of delegation first", () => {
     expect(await asks()).toBe(0)
   })
 
-  it("who is told once, and may hand it on, though nobody agrees to their own", async () => {
+  it("who is told once, and may hand it on, though nobody agrees to their own", { tags: "ci" }, async () => {
     for (const later of [1, 2]) await chaseTheSilent(minute(later))
     expect(await db().outboxMessage.findMany()).toMatchObject([{ payload: { name: "李龚" } }])
     expect(codeOf(await approve(presenceId))).toBe("leave_needs_head")

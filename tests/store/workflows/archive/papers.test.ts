@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { printSuggestionPaper } from "@/lib/deputies/suggestions/store/papers"

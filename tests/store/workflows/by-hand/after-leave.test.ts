@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, it, vi } from "vitest"
 import { withdrawLeave } from "@/lib/core/leave/store/request"
 import { clock } from "@/lib/platform/clock"

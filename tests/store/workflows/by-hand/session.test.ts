@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test } from "vitest"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventFor } from "@/lib/core/events/queries/access"

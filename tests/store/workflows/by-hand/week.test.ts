@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, it, vi } from "vitest"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -94,7 +95,9 @@ it.each([1, 3])("a change that still waited when leave began is told on return (
   expect(taken).toEqual(steps)
 })
 
-it("no link and no message holds anything that only the draft says, until it is published", async () => {
+it("no link and no message holds anything that only the draft says, until it is published", {
+  tags: "ci",
+}, async () => {
   const week = await startWeek()
   await week.take(["tell everybody", 1])
   const told = async () => ({
@@ -116,7 +119,7 @@ it("no link and no message holds anything that only the draft says, until it is 
   expect((await told()).pages).not.toEqual(before.pages)
 })
 
-it.each(SEEDS)("notices, past days and counts are right all week (seed %i)", async (seed) => {
+it.each(SEEDS)("notices, past days and counts are right all week (seed %i)", { tags: "ci" }, async (seed) => {
   let result = await live(stepsOf(seed))
   const [first] = result.faults
   const failsAlike = async (steps: readonly Step[]): Promise<boolean> => {

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -31,7 +32,9 @@ async function startOf(eventId: string) {
   }
 }
 
-test("next year's copy starts clean after late changes, with its checker, short name and ordinal", async () => {
+test("next year's copy starts clean after late changes, with its checker, short name and ordinal", {
+  tags: "ci",
+}, async () => {
   const { session, idOf, asked, confirm } = await lateDesk()
   const { eventId, organiser, outsider } = session
   const copy = async (actor: UserActor, startsOn: string) => {
@@ -67,7 +70,9 @@ test("next year's copy starts clean after late changes, with its checker, short 
   expect([along, behind].map((parts) => parts.find(({ table }) => table === "Participation")?.count)).toEqual([5, 1])
 })
 
-test("one press copies people, meetings, duty, needs and the body as it has said, at the times before a late change", async () => {
+test("one press copies people, meetings, duty, needs and the body as it has said, at the times before a late change", {
+  tags: "ci",
+}, async () => {
   const { session, idOf, asked, confirm } = await lateDesk()
   const { eventId, organiser, clerk, outsider, debate } = session
   const { id: bodyId } = await db().body.create({ data: { name: "县人民代表大会", kind: "congress" } })
@@ -111,7 +116,7 @@ test("one press copies people, meetings, duty, needs and the body as it has said
   expect(accepted(await previewCopy(organiser, { eventId }, NOW)).restored).toEqual([])
 })
 
-test("an export names what stays behind, with its counts and nothing of another event", async () => {
+test("an export names what stays behind, with its counts and nothing of another event", { tags: "ci" }, async () => {
   const [{ session }, { session: other }] = [await lateDesk(), await lateDesk()]
   const { eventId, opening, organiser } = session
   const { id: bodyId } = await db().body.create({ data: { name: "镇人民代表大会", kind: "congress" } })

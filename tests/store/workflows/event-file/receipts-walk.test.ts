@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test, vi } from "vitest"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { answeredCopies, REACH } from "@/lib/core/notices/queries/receipts"

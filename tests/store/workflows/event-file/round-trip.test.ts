@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { OPERATOR } from "@/lib/cli/account"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
@@ -100,7 +101,7 @@ test("next year's event keeps weekdays, people and tasks, and nothing that has h
   ).toBe(next.people)
 })
 
-test("without personal data a file holds no name and no number, and can be taken in", async () => {
+test("without personal data a file holds no name and no number, and can be taken in", { tags: "ci" }, async () => {
   const blind = String(await exported(false))
   const people = await db().person.findMany({ where: { participations: { some: { eventId } } } })
   expect(
@@ -109,12 +110,12 @@ test("without personal data a file holds no name and no number, and can be taken
   expect(accepted(await upload(blind, { startsOn: "2029-01-12" })).people).toBe(people.length)
 })
 
-test("a file cannot make itself the office's own container", async () => {
+test("a file cannot make itself the office's own container", { tags: "ci" }, async () => {
   const { eventId: id } = accepted(await upload(setFirst("Event", { kind: "office" })(), { startsOn: "2031-01-12" }))
   expect(await db().event.findUnique({ where: { id } })).toMatchObject({ kind: "event" })
 })
 
-test("a stranger gets no file, and ids in a file give them nobody's data", async () => {
+test("a stranger gets no file, and ids in a file give them nobody's data", { tags: "ci" }, async () => {
   const stranger = await makeUser("stranger", "ORGANISER")
   expect(await exportEvent(stranger, eventId, { personalData: true, packed: false }, NOW)).toBeNull()
   const made = accepted(await upload(text, {}, stranger))

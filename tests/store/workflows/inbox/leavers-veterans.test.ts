@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it } from "vitest"
 import { setDisabled } from "@/lib/core/accounts/store/access"
 import { db } from "@/lib/platform/db"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest"
 import { filteredTasks, type Show } from "@/components/session/tasks/filter"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -43,7 +44,9 @@ async function busySession() {
   return { ...session, add, read }
 }
 
-test("whoever plans the tasks sees those of others in one row for each reason, which leads to just these", async () => {
+test("whoever plans the tasks sees those of others in one row for each reason, which leads to just these", {
+  tags: "ci",
+}, async () => {
   const { add, read, organiser, checker, outsider } = await busySession()
   await add(16, { dueAt: at("04T17:00"), assignedAt: at("02T09:00") })
   await add(2, { dueAt: at("07T17:00"), ownerId: null })

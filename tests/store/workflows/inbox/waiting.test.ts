@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { checkerChoices } from "@/lib/core/events/queries/checkers"
@@ -36,7 +37,9 @@ const press = async (actor: UserActor, code: string) => {
   accepted(await settleWaiting(actor, { code, id }, NOW))
 }
 
-it("a proposal waits for everybody who may check it but its author, then for whoever publishes", async () => {
+it("a proposal waits for everybody who may check it but its author, then for whoever publishes", {
+  tags: "ci",
+}, async () => {
   const { organiser, second, checker, clerk, outsider, eventId } = session
   expect(await codes(checker)).toEqual([])
   const { versionId } = accepted(await proposeVersion(organiser, eventId, "", NOW))
@@ -65,7 +68,9 @@ it("submitted seats wait for another one to check them", async () => {
   ])
 })
 
-it("leave that was asked for waits for somebody who did not enter it, and then the seat does", async () => {
+it("leave that was asked for waits for somebody who did not enter it, and then the seat does", {
+  tags: "ci",
+}, async () => {
   const { organiser, second, checker, eventId } = session
   await published(session)
   const [row] = (await receiptsFor(organiser, eventId, null)) ?? []
@@ -86,7 +91,9 @@ it("leave that was asked for waits for somebody who did not enter it, and then t
   expect(await codes(second)).toEqual([])
 })
 
-it("a leave that nobody else may approve waits for whoever entered it, who has no button to approve it", async () => {
+it("a leave that nobody else may approve waits for whoever entered it, who has no button to approve it", {
+  tags: "ci",
+}, async () => {
   const { organiser, second, eventId } = session
   await published(session)
   await db().user.update({ where: { id: second.id }, data: { disabledAt: NOW } })
@@ -112,7 +119,9 @@ it("the navigation counts who has not answered, as the list of receipts has them
   expect((await eventCounts(organiser, access.event, NOW)).notices?.count).toBe(all.length - 1)
 })
 
-it("the checker who is chosen becomes a member and finds the proposal; what they return waits for its author", async () => {
+it("the checker who is chosen becomes a member and finds the proposal; what they return waits for its author", {
+  tags: "ci",
+}, async () => {
   const { organiser, clerk, checker, outsider, eventId } = session
   const offered = async (actor: UserActor) => (await checkerChoices(actor, eventId)).map(({ id }) => id)
   expect((await offered(organiser))[0]).toBe(checker.id)

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { runContent } from "@/lib/day/run-sheet/schema"
@@ -308,7 +309,7 @@ it("seats a guest with a rank on the rostrum, where the preview showed them", as
   expect([await rank(), await late.seats()]).toEqual([1, before])
 })
 
-it("moves the meeting that comes right after, and names the clash when that is declined", async () => {
+it("moves the meeting that comes right after, and names the clash when that is declined", { tags: "ci" }, async () => {
   const { opening, debate } = session
   await db().meeting.update({
     where: { id: debate },

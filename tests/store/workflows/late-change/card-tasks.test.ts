@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { GET } from "@/app/p/[link]/tasks/route"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"

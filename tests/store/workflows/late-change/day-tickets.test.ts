@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { importRoomsFile, importRosterFile, importScheduleFile } from "@/lib/cli/demo/import-files"
 import { eventFor } from "@/lib/core/events/queries/access"

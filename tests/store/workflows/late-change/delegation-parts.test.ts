@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, test } from "vitest"
 import { electionSetup } from "@/lib/day/votes/schema/election"
 import { busesFor } from "@/lib/logistics/buses/queries/page-data"

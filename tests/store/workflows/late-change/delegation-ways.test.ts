@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { previewImport } from "@/lib/core/guest-list/queries/import-preview"
 import { meetingStates } from "@/lib/core/meeting-state/queries"

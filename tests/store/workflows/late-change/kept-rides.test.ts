@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { changeRequest } from "@/lib/cars/cars/store/requests"
 import { decidePresence } from "@/lib/core/leave/store/decide"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { stampOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"

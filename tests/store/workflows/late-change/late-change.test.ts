@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, describe, expect, it } from "vitest"
 import { receiptsFor } from "@/lib/core/notices/queries/receipts"
 import { db } from "@/lib/platform/db"
@@ -192,12 +193,12 @@ describe("refuses", () => {
     expect((await changesOf(organiser, eventId)).changes).toMatchObject([{ record: { toArrange: {} }, version: null }])
   })
 
-  it("leave nobody else approved, unless the event allows it", async () => {
+  it("leave nobody else approved, unless the event allows it", { tags: "ci" }, async () => {
     const input = asked({ ...leave("李龚"), approvedBy: "" })
     expect(codeOf(await confirm(input))).toBe("needs_approver")
   })
 
-  it("those who do not run the event", async () => {
+  it("those who do not run the event", { tags: "ci" }, async () => {
     const input = asked(leave("李龚"))
     for (const actor of [session.checker, session.clerk, session.outsider])
       expect(await formFor(actor, input, NOW), actor.name).toBeNull()
@@ -205,7 +206,7 @@ describe("refuses", () => {
     expect(codeOf(await confirm(input, {}, session.outsider))).toBe("no_such_event")
   })
 
-  it("to publish by checking what is not urgent", async () => {
+  it("to publish by checking what is not urgent", { tags: "ci" }, async () => {
     const { versionId } = accepted(await confirm(asked(leave("李龚"))))
     await db().planVersion.updateMany({ where: { id: versionId ?? "" }, data: { urgent: false } })
     expect(codeOf(await confirmUrgent(session.checker, versionId ?? "", later(6)))).toBe("not_urgent")
@@ -218,7 +219,7 @@ describe("published first, checked afterwards", () => {
     db().event.update({ where: { id: session.eventId }, data: { settings: { checkAfterwards: true } } })
   const ahead = () => confirm(asked(leave("张三")), { ahead: "会前一小时" })
 
-  it("only where the office allows it", async () => {
+  it("only where the office allows it", { tags: "ci" }, async () => {
     expect(codeOf(await ahead())).toBe("check_comes_first")
     expect(await latestPublished(db(), session.eventId)).toMatchObject({ number: 1 })
   })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { ownPage } from "@/app/_link/home/own-page"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
@@ -80,7 +81,7 @@ test("an ended mandate needs no reason or approver, is nowhere called leave, and
   expect(JSON.stringify([record, messages, copies])).not.toContain("请假")
 })
 
-test("no phone, calendar, unit or refusal brings somebody without a mandate back", async () => {
+test("no phone, calendar, unit or refusal brings somebody without a mandate back", { tags: "ci" }, async () => {
   const late = await lateDesk()
   const { eventId, organiser, opening } = late.session
   await db().event.update({ where: { id: eventId }, data: { settings: { attendance: { leaveDays: 30 } } } })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { editLayout, startLayout } from "@/lib/seating/store/layout"

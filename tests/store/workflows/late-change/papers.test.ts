@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { printSlips } from "@/lib/cars/car-accounts/store/papers"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"

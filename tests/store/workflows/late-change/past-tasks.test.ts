@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { freshDatabase } from "@/tests/support/database"

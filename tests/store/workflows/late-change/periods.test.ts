@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
 import { importRosterFile } from "@/lib/cli/demo/import-files"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { documentInput } from "@/lib/session/documents/schema"
@@ -220,7 +221,7 @@ describe("a lost room", () => {
   })
 })
 
-it("prints the pages that a change has outdated as one PDF, and no others", async () => {
+it("prints the pages that a change has outdated as one PDF, and no others", { tags: "ci" }, async () => {
   const { organiser, eventId, checker, opening } = late.session
   const when = { now: later(8), locale: "zh-CN" as const }
   const pagesOf = async ({ bytes }: { bytes: Buffer }) =>

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { noteLinksOpened } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { askedFor } from "@/app/(office)/events/[eventId]/change/asked"
 import { decidePresence } from "@/lib/core/leave/store/decide"

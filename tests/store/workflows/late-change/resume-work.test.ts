@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { loadReturnable } from "@/app/(office)/events/[eventId]/change/returnable"
 import { eventFor } from "@/lib/core/events/queries/access"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { deleteParticipants } from "@/lib/core/people/store/remove"

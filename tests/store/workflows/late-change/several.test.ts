@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { checkRelease, submitRelease } from "@/lib/seating/store/release"

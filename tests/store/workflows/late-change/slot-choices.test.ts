@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { initialSettings } from "@/lib/core/events/rules/assembly"
 import { db } from "@/lib/platform/db"

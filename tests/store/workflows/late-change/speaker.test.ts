@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from "vitest"
 import { ownEvent } from "@/app/_link/home/data"
 import { importRosterFile, importScheduleFile } from "@/lib/cli/demo/import-files"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from "vitest"
 import { recordReturn } from "@/lib/core/leave/store/periods"
 import { timeOf } from "@/lib/kernel/zoned"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it } from "vitest"
 import { findCandidates } from "@/lib/core/names/rules/candidates"
 import { db } from "@/lib/platform/db"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"

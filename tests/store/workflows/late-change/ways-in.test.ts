@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { removeDeath, writeDeath } from "@/lib/core/directory/store/deaths"
 import { decidePresence } from "@/lib/core/leave/store/decide"
@@ -153,7 +154,9 @@ test("of two leaves, the one that stays keeps free what falls into it", async ()
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
 
-test("an absence among the appointments is leave and takes the cars, while an appointment is neither", async () => {
+test("an absence among the appointments is leave and takes the cars, while an appointment is neither", {
+  tags: "ci",
+}, async () => {
   const busy = await busySession()
   const { organiser, personId, id } = busy
   const span = { personId, title: "住院", day: "2027-01-12", from: "00:00", endDay: "2027-01-15", to: "18:00" }
@@ -226,7 +229,9 @@ test("somebody who is removed with many others has all freed and passed on, and 
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
 
-test("a death frees what the person holds without showing another's event, and taking it back returns all", async () => {
+test("a death frees what the person holds without showing another's event, and taking it back returns all", {
+  tags: "ci",
+}, async () => {
   const busy = await busySession()
   const keeper = await makeUser("laogan", "CLERK")
   const late = { personId: busy.personId, name: "李龚" }

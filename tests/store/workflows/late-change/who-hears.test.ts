@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest"
 import { recordReturn } from "@/lib/core/leave/store/periods"
 import { updateParticipant } from "@/lib/core/people/store/edit"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test, vi } from "vitest"
 import { brandingInput } from "@/lib/core/branding/schema"
 import { saveBranding } from "@/lib/core/branding/store"
@@ -84,7 +85,7 @@ test("the other settings leave the invitation's words alone", async () => {
   })
 })
 
-test("a message to selected people and a reminder arrive as they were shown", async () => {
+test("a message to selected people and a reminder arrive as they were shown", { tags: "ci" }, async () => {
   const forum = await answeredForum(NOW)
   const { actor, eventId } = forum
   const message = { title: "Parking", body: "Use the north gate.", wantsAnswer: false }
@@ -106,14 +107,16 @@ test("a message to selected people and a reminder arrive as they were shown", as
   expect(codeOf(await preview(forum, "Cy Dunn", { kind: "reminder", ...reminder }))).toBe("not_a_reader")
 })
 
-test("a preview begins with somebody who is still to be invited, and says who gets no mail", async () => {
+test("a preview begins with somebody who is still to be invited, and says who gets no mail", {
+  tags: "ci",
+}, async () => {
   const forum = await answeredForum(NOW)
   expect(accepted(await preview(forum, null, INVITATION)).mail.to).toBe("Di Fox")
   expect(accepted(await preview(forum, "Ed Gray", INVITATION)).notes).toEqual(["notByMail"])
   expect(codeOf(await preview({ ...forum, idOf: () => "another" }, "Another", INVITATION))).toBe("no_such_person")
 })
 
-test("a test is marked, has nobody's link, tells nobody, and is audited and remembered", async () => {
+test("a test is marked, has nobody's link, tells nobody, and is audited and remembered", { tags: "ci" }, async () => {
   const forum = await draftForum()
   const { actor, eventId } = forum
   await forum.publish()
@@ -146,7 +149,9 @@ test("tests are limited by the hour, also when sent at once, and need a mail ser
   expect(codeOf(await sendTest(forum, later))).toBe("no_mail_server")
 })
 
-test("a sent mail is shown without its link, and only to those who send the event's notices", async () => {
+test("a sent mail is shown without its link, and only to those who send the event's notices", {
+  tags: "ci",
+}, async () => {
   const forum = await draftForum()
   const { actor, eventId } = forum
   await forum.publish()
@@ -161,7 +166,9 @@ test("a sent mail is shown without its link, and only to those who send the even
   expect(await sentMailFor(actor, eventId, id)).toBeNull()
 })
 
-test("the demo's mailbox needs both of its settings, and shows links only to those who may issue them", async () => {
+test("the demo's mailbox needs both of its settings, and shows links only to those who may issue them", {
+  tags: "ci",
+}, async () => {
   const forum = await draftForum()
   const asked = { search: "BOB@", page: 1, mail: "" }
   vi.stubEnv("HUIWU_DEMO", "1")

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { updateEvent } from "@/lib/core/events/store/update"
 import { db } from "@/lib/platform/db"
@@ -128,7 +129,7 @@ test.each([
   expect((await runJob(now)).map(({ to, subject }) => `${to} ${/See you.*/.exec(subject)}`)).toEqual(expected)
 })
 
-test("it is worded from the published plan, and not from the draft", async () => {
+test("it is worded from the published plan, and not from the draft", { tags: "ci" }, async () => {
   const forum = await answeredForum(NOW)
   accepted(await save(forum))
   await db().meeting.updateMany({ where: { title: "Keynote" }, data: { title: "Welcome talk" } })
@@ -197,7 +198,9 @@ test("it can be changed and cancelled until it is sent", async () => {
   expect(await readersAt(at(14))).toEqual([])
 })
 
-test("a time outside the event's run-up, one reminder too many, and strangers are refused", async () => {
+test("a time outside the event's run-up, one reminder too many, and strangers are refused", {
+  tags: "ci",
+}, async () => {
   const forum = await draftForum()
   const { eventId } = forum
   expect(codeOf(await save(forum, { daysBefore: 30 }))).toBe("reminder_past")
@@ -225,7 +228,9 @@ test("a copy schedules it anew, and the event's file remembers who has had it", 
   expect((await remindersFor(actor, imported.eventId, NOW)).reminders).toMatchObject([{ state: "finished", told: 3 }])
 })
 
-test("an erased person leaves its words and gets nothing, and an archived event sends nothing", async () => {
+test("an erased person leaves its words and gets nothing, and an archived event sends nothing", {
+  tags: "ci",
+}, async () => {
   const forum = await answeredForum(NOW)
   const { actor, eventId } = forum
   accepted(await save(forum, { isPerPerson: false, daysBefore: 2, words: "Ask Ann Lee." }))

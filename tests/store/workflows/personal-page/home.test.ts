@@ -1,3 +1,4 @@
+// @module-tag long
 import { renderToStaticMarkup } from "react-dom/server"
 import { afterAll, beforeAll, expect, test, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
@@ -133,7 +134,9 @@ test("a driver's page stays on their home, also on the day of their own meeting"
   expect(await htmlAt(`${home}?tab=home`)).not.toContain(`href="${home}/driver"`)
 })
 
-test("the pages of its personal link lead back to it; a slip's link shows one event and never the standing address", async () => {
+test("the pages of its personal link lead back to it; a slip's link shows one event and never the standing address", {
+  tags: "ci",
+}, async () => {
   const link = linkIn(await htmlAt(home))
   const code = await checkInPage(new Request("http://localhost"), { params: Promise.resolve({ link }) })
   expect(await code.text()).toContain(`<a href="${home}">日程</a>`)
@@ -268,7 +271,7 @@ test("the deadline of a reply stays when a later version names none", async () =
   expect(await textAt(await addressOf(people.赵四))).toMatch(/请回执：[^ ]*（08:00 前）/)
 })
 
-test("between events it is still the home, and a revoked standing link is not made again", async () => {
+test("between events it is still the home, and a revoked standing link is not made again", { tags: "ci" }, async () => {
   setClock(at("2027-06-01", "09:00"))
   expect(await textAt(home)).toMatch(/近期没有会议安排.*我的用车/s)
   const past = /href="([^"]*event=[^"]*)"/.exec(await htmlAt(`${home}?tab=notices`))[1].replace("&amp;", "&")

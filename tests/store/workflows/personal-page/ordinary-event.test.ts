@@ -1,3 +1,4 @@
+// @module-tag long
 import { NextIntlClientProvider } from "next-intl"
 import { createElement } from "react"
 import { renderToStaticMarkup } from "react-dom/server"
@@ -161,7 +162,9 @@ test("staff without a session can give the reply that their notice asks for", as
   expect(await read(home, `${link}?leave=choose`)).toContain('name="reason"')
 })
 
-test("the public programme has one listed link, shows the published sessions without names, and ends", async () => {
+test("the public programme has one listed link, shows the published sessions without names, and ends", {
+  tags: "ci",
+}, async () => {
   const { eventId, organiser, coins, publish } = await conference("Public")
   const subject = { kind: "PROGRAMME", subjectId: eventId } as const
   const { id, path } = accepted(await createFeedLink(organiser, subject))

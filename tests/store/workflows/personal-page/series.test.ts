@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
 import { takeForm } from "@/app/p/[link]/forms/take-form"
@@ -81,7 +82,7 @@ test("a change of the series is one card, and one press acknowledges all its dat
   expect(acknowledgementsIn(await open())).toEqual([])
 })
 
-test("a press acknowledges neither a later version nor another person's dates", async () => {
+test("a press acknowledges neither a later version nor another person's dates", { tags: "ci" }, async () => {
   const { open, on, edit, rooms, homeOf } = await weeklyHome()
   accepted(await edit(await on("2027-03-01"), "all", { roomId: rooms.Oak }))
   const [{ link, fields }] = acknowledgementsIn(await open())
@@ -112,7 +113,9 @@ test("three dates that take place are shown in full, and all later ones are list
   ])
 })
 
-test("the kept page follows a date that is only listed, and leaves out one whose links are revoked", async () => {
+test("the kept page follows a date that is only listed, and leaves out one whose links are revoked", {
+  tags: "ci",
+}, async () => {
   const { open, on, people } = await weeklyHome()
   const { eventId } = await on("2027-04-05")
   await open(`?tab=schedule&event=${eventId}`)
@@ -214,7 +217,9 @@ test("a venue's new name is no move, and only pages and calendars follow it", as
   expect(textOf(await open())).not.toMatch(/Elm →|was Elm/)
 })
 
-test("a meeting's page counts attendees, leaves files to their panel, and offers the doors on its day", async () => {
+test("a meeting's page counts attendees, leaves files to their panel, and offers the doors on its day", {
+  tags: "ci",
+}, async () => {
   const { admin, hold, pass } = await weeklyOffice()
   const { meetingId, eventId } = accepted(await hold({ rule: "" }))
   accepted(await addAttachment(admin, { eventId, meetingId, agendaItem: "", file: pdfFile(["1"], "Figures.pdf") }))

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it } from "vitest"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { db } from "@/lib/platform/db"

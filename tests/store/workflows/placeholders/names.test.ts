@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it } from "vitest"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
@@ -52,7 +53,7 @@ async function announced(names: string) {
   return { eventId, meetingId, ids, plan, published, give, token }
 }
 
-it("asks a unit once, and its link names only its own places", async () => {
+it("asks a unit once, and its link names only its own places", { tags: "ci" }, async () => {
   const { eventId, ids, give, token, published } = await announced(
     "县教育局2人 联系人 王芳 wang@example.org\n县审计局 待定",
   )

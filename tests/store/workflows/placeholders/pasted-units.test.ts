@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, it, vi } from "vitest"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"

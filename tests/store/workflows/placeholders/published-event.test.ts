@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync } from "node:fs"
 import { beforeAll, expect, it } from "vitest"
 import { importRoomsFile, importRosterFile, importScheduleFile } from "@/lib/cli/demo/import-files"
@@ -93,7 +94,7 @@ it("refuses a class of units in a late change", async () => {
   expect(refusalOf(await join("各乡镇各2人"))).toBe("one_unit_at_a_time")
 })
 
-it("takes a name at the door after the check-in, for a place that was expected all along", async () => {
+it("takes a name at the door after the check-in, for a place that was expected all along", { tags: "ci" }, async () => {
   const now = new Date("2027-03-09T09:00Z")
   const { code } = accepted(
     await addDevice(admin, { eventId, name: "Tablet", door: "East", meetingIds: [meetingId] }, now),
@@ -146,7 +147,7 @@ it("covers a name by the group text of a first notice that is still to be posted
   expect((await groupTextOf(matter)).covers.map(({ name }) => name)).toContain("Ruth Oakes")
 })
 
-it("erases a former holder from the versions after the audit log has expired", async () => {
+it("erases a former holder from the versions after the audit log has expired", { tags: "ci" }, async () => {
   await give("Tess Lorne", "Ruth Oakes")
   const { id } = await db().person.findFirstOrThrow({ where: { name: "Tess Lorne" } })
   await give("Ruth Oakes", "Tess Lorne")
@@ -157,7 +158,7 @@ it("erases a former holder from the versions after the audit log has expired", a
   expect(await isInVersions()).toBe(false)
 })
 
-it("erases a former holder without the next, and leaves every version readable", async () => {
+it("erases a former holder without the next, and leaves every version readable", { tags: "ci" }, async () => {
   const stored = async () =>
     JSON.stringify([
       (await db().planVersion.findMany()).map(({ snapshot }) => planFormat.open(snapshot)),

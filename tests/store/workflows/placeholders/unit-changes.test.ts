@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, it, vi } from "vitest"
 import { GET } from "@/app/p/[link]/unit/route"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, it, vi } from "vitest"
 import { POST } from "@/app/p/[link]/forms/[form]/route"
 import { GET } from "@/app/p/[link]/unit/route"
@@ -97,7 +98,7 @@ it("replaces somebody after the last name, plainly or by a substitute", async ()
   expect((await table())[0]).toMatchObject({ name: "杨丽萍", state: "named" })
 })
 
-it("fills no place of another unit, before or after its own last name", async () => {
+it("fills no place of another unit, before or after its own last name", { tags: "ci" }, async () => {
   const { send, holders } = await announce("县水务局 待定\n县司法局 待定")
   expect(await send({ text: "罗江" }, { text: "程亮" })).not.toMatch(SAVED)
   expect(await send({ text: "罗江" })).toMatch(SAVED)
@@ -129,7 +130,7 @@ it("names somebody for a place whose leave was approved", async () => {
   expect(await table()).toMatchObject([{ name: "潘白杨", state: "named" }])
 })
 
-it("neither shows nor takes back leave that the holder asked for", async () => {
+it("neither shows nor takes back leave that the holder asked for", { tags: "ci" }, async () => {
   const { eventId, ids, page, send, table } = await announce("石桥乡 待定")
   await send({ text: "于桥生" })
   const holder = { kind: "delegate", participationId: ids[0], eventId, name: "于桥生" } as const
@@ -152,7 +153,9 @@ it("invites everybody who is named with an address, also in the place that the l
   expect(await loadMailsTo("zhong@example.org")).toMatchObject([{ text: NOTICE, pageOf: ids[1] }])
 })
 
-it("invites somebody of the directory without a link, and keeps the given address out of the directory", async () => {
+it("invites somebody of the directory without a link, and keeps the given address out of the directory", {
+  tags: "ci",
+}, async () => {
   const known = await db().person.create({ data: { name: "唐安民", unit: "县应急局", keptFor: "" } })
   const { send, ids } = await announce("县应急局 待定")
   await send({ text: "唐安民 tang@example.org" })

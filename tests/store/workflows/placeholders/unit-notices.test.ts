@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { handMessages } from "@/lib/core/notices/queries/by-hand"

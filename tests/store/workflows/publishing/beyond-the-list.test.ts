@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { importRosterFile, importScheduleFile } from "@/lib/cli/demo/import-files"
 import { eventFor } from "@/lib/core/events/queries/access"

@@ -1,3 +1,4 @@
+// @module-tag long
 import ICAL from "ical.js"
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { importScheduleFile } from "@/lib/cli/demo/import-files"

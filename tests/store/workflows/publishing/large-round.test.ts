@@ -1,3 +1,4 @@
+// @module-tag long
 import { addMinutes } from "date-fns"
 import { expect, test } from "vitest"
 import { loadDerivedMails, lockUnchanged } from "@/lib/core/notices/store/derived-mail"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, it } from "vitest"
 import { seatViews } from "@/app/p/[link]/seat-view"
 import { wayWords } from "@/components/session/itinerary/seat-plan"
@@ -75,7 +76,7 @@ it("moving and naming a table reaches the phone, and tells nobody of a changed s
   expect(way).toBe("Table 2 (Emerald Tech), on the left on the plan")
 })
 
-it("the venue's plan under the drawing is not published", async () => {
+it("the venue's plan under the drawing is not published", { tags: "ci" }, async () => {
   await db().floorPicture.create({ data: { id: "plan", roomId, bytes: new Uint8Array(1), addedAt: NOW } })
   await edit({ op: "picture", picture: { id: "plan", x: 0, y: 0, width: 9, height: 9 } })
   await published(session)

@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync } from "node:fs"
 import { beforeEach, expect, it } from "vitest"
 import { raiseDraft } from "@/lib/core/events/store/draft"
@@ -84,7 +85,9 @@ it.each([{ paused: true }, { lockedUntil: minute(9) }])("leaves a message alone 
   expect(await db().outboxMessage.findUnique({ where: { id: before.id } })).toEqual(before)
 })
 
-it("the upgrade restates what waits, keeps a loss and drops a line that is no longer true", async () => {
+it("the upgrade restates what waits, keeps a loss and drops a line that is no longer true", {
+  tags: "ci",
+}, async () => {
   await moveDebate("15:00")
   await moveDebate("16:00")
   const loss = "原定房间（301）已取消。"
@@ -109,7 +112,7 @@ it("the upgrade restates what waits, keeps a loss and drops a line that is no lo
   expect(await db().heardFact.count({ where: { participationId: session.people.张三 } })).toBe(0)
 })
 
-it("what somebody heard is in their copy, and loses the name of a person who is erased", async () => {
+it("what somebody heard is in their copy, and loses the name of a person who is erased", { tags: "ci" }, async () => {
   const { eventId, organiser, people } = session
   const value = { key: "ride", at: 0, sentence: { key: "mail.ride", values: { leader: "赵四" } } }
   await db().heardFact.create({

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeEach, expect, test, vi } from "vitest"
 import { OPERATOR } from "@/lib/cli/account"
 import { programmePlan } from "@/lib/cli/conflicts/programme-plan"

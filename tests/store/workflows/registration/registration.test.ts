@@ -1,3 +1,4 @@
+// @module-tag long
 import { addHours } from "date-fns"
 import { expect, test, vi } from "vitest"
 import { raiseDraft } from "@/lib/core/events/store/draft"
@@ -119,7 +120,7 @@ test("whoever confirms first gets the last place, of a session and of the event"
   expect((await mails("eve@example.org")).at(-1).text).toContain("Maps (full: you are on its waiting list)")
 })
 
-test("a listed address gets the same answer as any other, and its record stays as it is", async () => {
+test("a listed address gets the same answer as any other, and its record stays as it is", { tags: "ci" }, async () => {
   const forum = await registering()
   const { send, confirm, table, mails } = forum
   const before = [await table(), await db().person.findMany()]
@@ -130,7 +131,7 @@ test("a listed address gets the same answer as any other, and its record stays a
   expect((await mails("ann@example.org")).at(-1)).toMatchObject({ pageOf: await forum.idOf("Ann Young") })
 })
 
-test("neither a name nor an address joins a person of the directory", async () => {
+test("neither a name nor an address joins a person of the directory", { tags: "ci" }, async () => {
   const { send, confirm, eventId } = await registering()
   const known = await db().person.create({ data: { name: "Tom Reed", email: TOM, unit: "Old Mill", keptFor: "" } })
   await send("Tom Reed", TOM, { unit: "New Mill" })
@@ -144,7 +145,7 @@ test("neither a name nor an address joins a person of the directory", async () =
   expect(await db().participation.count({ where: { eventId, person: { name: "Ann Young" } } })).toBe(2)
 })
 
-test("an unconfirmed entry expires, and is deleted with its mail", async () => {
+test("an unconfirmed entry expires, and is deleted with its mail", { tags: "ci" }, async () => {
   const { send, confirm, linkIn, request, mails } = await registering()
   await send("Tom Reed", TOM)
   await purgeRegistrations(addHours(NOW, LIMITS.hoursToConfirm - 1))
@@ -159,7 +160,7 @@ test("an unconfirmed entry expires, and is deleted with its mail", async () => {
 test.each([
   ["by choice", { needsApproval: true }, true],
   ["without mail", {}, false],
-])("the organiser approves %s", async (_, settings, hasMail) => {
+])("the organiser approves %s", { tags: "ci" }, async (_, settings, hasMail) => {
   if (!hasMail) vi.stubEnv("SMTP_URL", "")
   const forum = await registering(settings)
   const { actor, eventId, send, confirm, mails } = forum
@@ -182,7 +183,7 @@ test.each([
   )
 })
 
-test("the link needs a privacy note, and closes with the form", async () => {
+test("the link needs a privacy note, and closes with the form", { tags: "ci" }, async () => {
   const { path, request, setLink, openForm, send } = await registering()
   const { text } = await request(path)
   expect(text).toContain("Kept for a month.")
@@ -201,7 +202,7 @@ test("a refused form keeps what was typed", async () => {
   for (const kept of ["valid email address", "Tom &lt;Reed&gt;", "vegan", "Sam Reed"]) expect(text).toContain(kept)
 })
 
-test("one address gets few mails, and one IP address many forms but not any number", async () => {
+test("one address gets few mails, and one IP address many forms but not any number", { tags: "ci" }, async () => {
   const { send, mails } = await registering()
   sent.set("x-forwarded-for", "192.0.2.1")
   for (const name of ["Tom", "Tom", "Tom A", "Tom B", "Tom C"]) expect((await send(name, TOM)).status).toBe(303)

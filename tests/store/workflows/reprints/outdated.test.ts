@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
@@ -189,7 +190,9 @@ test("a paper of which nothing is left is outdated, until one that says so is pr
   expect(await outdated()).toEqual([])
 })
 
-test("nobody learns of a paper that they may not read, or clears one that they may not print", async () => {
+test("nobody learns of a paper that they may not read, or clears one that they may not print", {
+  tags: "ci",
+}, async () => {
   const { eventId, outsider, checker, print, outdated, editEvent, when } = await makeSession()
   for (const kind of KINDS) await print(kind)
   await editEvent({ title: "年会" })
@@ -215,7 +218,9 @@ test("a copy for the archive replaces no print", async () => {
   expect(await outdated()).toEqual(["rota", "run-sheet"])
 })
 
-test("papers that only the audit log knows are outdated after the upgrade, until they are printed again", async () => {
+test("papers that only the audit log knows are outdated after the upgrade, until they are printed again", {
+  tags: "ci",
+}, async () => {
   const { print, outdated } = await makeSession()
   const kinds = ["notebooks", "rota", "shift-sheets"] as const
   for (const kind of kinds) await print(kind)

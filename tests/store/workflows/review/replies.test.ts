@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from "vitest"
 import { askLeave } from "@/lib/core/leave/store/request"
 import { moveMeetings } from "@/lib/core/meetings/store/move"

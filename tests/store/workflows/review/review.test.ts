@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { decidePresence } from "@/lib/core/leave/store/decide"
@@ -85,7 +86,9 @@ const rowCounts = () =>
     ),
   )
 
-test("lists a move with its author and its undo, and counts it for those who may see the event", async () => {
+test("lists a move with its author and its undo, and counts it for those who may see the event", {
+  tags: "ci",
+}, async () => {
   expect(await listed()).toEqual([])
   await move(late.session.debate, "15:00", "17:30")
   expect(await listed()).toMatchObject([
@@ -260,7 +263,9 @@ test("asks who chairs for a delegation's head who has no seat to give up", async
   expect((await plan()).meetings.find(({ id }) => id === debate).chair).toContain(late.idOf("李龚"))
 })
 
-test("with a second person's check, a part of the draft is submitted, or published ahead where the event allows it", async () => {
+test("with a second person's check, a part of the draft is submitted, or published ahead where the event allows it", {
+  tags: "ci",
+}, async () => {
   const { opening, debate } = late.session
   const setCheck = (checkAfterwards) =>
     db().event.update({ where: { id: eventId }, data: { settings: { secondCheck: true, checkAfterwards } } })

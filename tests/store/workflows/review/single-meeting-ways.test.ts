@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest"
 import ChangePage from "@/app/(office)/events/[eventId]/change/page"
 import { decideAction, enterAnswerAction } from "@/app/(office)/events/[eventId]/notices/actions"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest"
 import { recordReturnAction } from "@/app/(office)/events/[eventId]/notices/actions"
 import { applyChangeAction } from "@/app/(office)/events/[eventId]/seating/change/actions"

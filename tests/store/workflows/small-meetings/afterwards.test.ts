@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, test } from "vitest"
 import { endMember } from "@/lib/core/directory/store/members"
 import { bookFor } from "@/lib/day/attendance/queries/book"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, beforeEach, expect, test, vi } from "vitest"
 import { undoOrRedoAction } from "@/app/(office)/events/[eventId]/history/actions"
 import { saveAgendaAction } from "@/app/(office)/meetings/[meetingId]/agenda/actions"
@@ -163,7 +164,7 @@ test("one undo takes a saved table back with its places, and redo brings it agai
   expect([await people(), await calls()]).toEqual(after)
 })
 
-test("refuses a stale table, a place of another meeting and a stranger", async () => {
+test("refuses a stale table, a place of another meeting and a stranger", { tags: "ci" }, async () => {
   const { admin, meetingId, hold, save, input } = await executiveMeeting({ agenda: "学习" })
   const stale = await input([])
   await save([{ title: "预算", minutes: 5 }])

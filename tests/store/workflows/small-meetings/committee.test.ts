@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it } from "vitest"
 import { loadReceiptSummary, receiptPageData } from "@/lib/core/notices/queries/page-data"
 import { unansweredCount } from "@/lib/core/notices/queries/requests"
@@ -80,14 +81,16 @@ it("those who fill only a part of the last row sit in its middle", async () => {
   expect(row.map(({ id }) => (taken.has(id) ? "x" : ".")).join("")).toBe("..xxxxxxx.")
 })
 
-it("a person's copy of their data words the rank without a presidium", async () => {
+it("a person's copy of their data words the rank without a presidium", { tags: "ci" }, async () => {
   const { eventId } = await held("2027-06-04", "康永敏")
   const { id, personId } = await db().participation.findFirstOrThrow({ where: { eventId, category: "DEPUTY" } })
   const lines = await heldAbout({ personId, name: "康永敏", participations: [{ id, eventId }] }, "zh-CN", () => "")
   expect(lines.map(([, label]) => label).filter((label) => label.startsWith("主席"))).toEqual(["主席台排序"])
 })
 
-it("the official notice says what was typed, and reaches a signer from outside the meeting", async () => {
+it("the official notice says what was typed, and reaches a signer from outside the meeting", {
+  tags: "ci",
+}, async () => {
   const note = "请提前10分钟入场，不能出席的请书面请假。"
   const { eventId, meetingId } = await held("2027-06-07", "贺兰舟、闵志远", { note, agenda: "听取报告（贺兰舟）" })
   expect(await db().agendaItem.findMany({ where: { meetingId } })).toMatchObject([

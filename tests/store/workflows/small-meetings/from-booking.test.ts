@@ -1,3 +1,4 @@
+// @module-tag long
 import ICAL from "ical.js"
 import { expect, test } from "vitest"
 import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { updateMeetingInput } from "@/lib/core/meetings/schema"

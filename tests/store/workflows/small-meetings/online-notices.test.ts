@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { addAttachment } from "@/lib/day/materials/store/attachments"
 import { clock } from "@/lib/platform/clock"
@@ -98,7 +99,9 @@ test("the table of attendees and its papers mark who attends online", async () =
   }
 })
 
-test("the draft of the official notice names who attends online and the files, but not the link", async () => {
+test("the draft of the official notice names who attends online and the files, but not the link", {
+  tags: "ci",
+}, async () => {
   const { admin, eventId, meetingId } = sent
   const draft = async (): Promise<string> => {
     const input = draftLetterInput.parse({ eventId, kind: "meeting", meetingId: null })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it } from "vitest"
 import { personPage } from "@/lib/core/directory/queries/person"
 import { receiptLines } from "@/lib/core/notices/queries/receipts"
@@ -57,7 +58,9 @@ async function sent(day: string, names: string, more = {}) {
 const listed = async (when: "past" | "upcoming", id: string, now: Date) =>
   (await meetingListPage(clerk, { when, now })).lines.find((line) => line.id === id)
 
-it("whoever is taken off a sent meeting is on none of its lists, and a member of the public stays on them", async () => {
+it("whoever is taken off a sent meeting is on none of its lists, and a member of the public stays on them", {
+  tags: "ci",
+}, async () => {
   const { meetingId, eventId, placeOf } = await sent("2027-04-01", "鄢永康、柯振华")
   const { id, personId } = await placeOf("柯振华")
   accepted(await inTransaction((tx) => enterPerson(tx, clerk, eventId, { name: "路思齐", category: "AUDITOR" })))

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from "vitest"
 import { leaderOrderFor } from "@/lib/core/rank/queries/leaders"
 import { confirmLeaderOrder } from "@/lib/core/rank/store/confirm"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest"
 import { askLeave } from "@/lib/core/leave/store/request"
 import { addAttachment } from "@/lib/day/materials/store/attachments"

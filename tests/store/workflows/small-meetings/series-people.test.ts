@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest"
 import { db } from "@/lib/platform/db"
 import { reviewCorrection } from "@/lib/workflows/editing/store/review-correction"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest"
 import { eventsWithUnreached } from "@/lib/core/notices/queries/unreached"
 import { stampOf } from "@/lib/kernel/zoned"
@@ -91,7 +92,7 @@ test("the form shows each date's clashes, and offers the next time at which the 
   expect(stampOf(new Date(nextFree.from * 60_000), "America/New_York")).toBe("2027-03-08 11:30")
 })
 
-test("a checker approves all dates at once, and a stranger changes none", async () => {
+test("a checker approves all dates at once, and a stranger changes none", { tags: "ci" }, async () => {
   const office = await weeklyOffice()
   const checker = await makeUser("checker", "CHECKER")
   accepted(await setMeetingChecker(office.admin, { checkerId: checker.id }))

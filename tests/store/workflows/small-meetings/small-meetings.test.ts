@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it } from "vitest"
 import { formOfMeeting as carFormOfMeeting } from "@/lib/cars/cars/queries/meetings"
 import { requestFormInput } from "@/lib/cars/cars/schema/request"
@@ -122,7 +123,9 @@ beforeAll(async () => {
   otherRoomId = valueIn(await addRoom(clerk, { ...room, name: "第三会议室", layout: "课桌式", capacity: 30 })).id
 })
 
-it("a clerk of an empty office holds a meeting from pasted names, sends, prints, corrects and calls it off", async () => {
+it("a clerk of an empty office holds a meeting from pasted names, sends, prints, corrects and calls it off", {
+  tags: "ci",
+}, async () => {
   const names = "徐兰毅 xu@example.cn\n崔毅 cui@example.cn\n黎桂莉 li@example.cn\n康永敏 13800000001\n孟凡宁"
   const input = form("2027-03-09", names, {
     agenda: "1. 听取汇报\n2. 座谈",
@@ -222,7 +225,7 @@ it("a clerk of an empty office holds a meeting from pasted names, sends, prints,
   expect(codeOf(await putMember(clerk, { eventId, userId: clerk.id, areas: ["venues"] }))).toBe("not_allowed")
 })
 
-it("shows conflicts while typing, and a refusal leaves nothing behind", async () => {
+it("shows conflicts while typing, and a refusal leaves nothing behind", { tags: "ci" }, async () => {
   const { meetingId } = valueIn(
     await holdMeeting(clerk, form("2027-03-10", "朱思琳、程子杰", { title: "党组会" }), NOW),
   )
@@ -244,7 +247,9 @@ it("shows conflicts while typing, and a refusal leaves nothing behind", async ()
   expect(await db().person.count({ where: { name: "田佳飞" } })).toBe(0)
 })
 
-it("a body's next meeting keeps room, guests, owners and number, takes the members of its day, and goes to the checker", async () => {
+it("a body's next meeting keeps room, guests, owners and number, takes the members of its day, and goes to the checker", {
+  tags: "ci",
+}, async () => {
   const member = (name: string, more: object) => ({ person: { create: { name } }, ...more })
   const members = [
     member("高远", { rank: 2 }),
@@ -300,7 +305,7 @@ it("a body's next meeting keeps room, guests, owners and number, takes the membe
   valueIn(await setMeetingChecker(admin, { checkerId: "" }))
 })
 
-it("a booking becomes a meeting in its room, and stands once on everybody's weekly list", async () => {
+it("a booking becomes a meeting in its room, and stands once on everybody's weekly list", { tags: "ci" }, async () => {
   await db().room.update({ where: { id: roomId }, data: { needsApproval: true } })
   const booking = createBookingInput.parse({
     roomId,

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it, onTestFinished, vi } from "vitest"
 import type { UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"

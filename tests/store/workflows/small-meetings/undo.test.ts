@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest"
 import { undoOrRedoAction } from "@/app/(office)/events/[eventId]/history/actions"
 import {
@@ -139,7 +140,7 @@ describe("undoing an edit", () => {
     expect([(await plan()).layout, await state()]).toEqual(before)
   })
 
-  test("brings back a person whom it had deleted, unless they have been erased", async () => {
+  test("brings back a person whom it had deleted, unless they have been erased", { tags: "ci" }, async () => {
     const { meetingId, eventId } = await office.hold({ day: "2027-03-10", ...pasted("欧阳明华") })
     const before = await state(meetingId)
     const { id } = await db().person.findFirstOrThrow({ where: { name: "欧阳明华" } })
@@ -153,7 +154,7 @@ describe("undoing an edit", () => {
     expect(await db().step.count({ where: { eventId } })).toBe(0)
   })
 
-  test("goes to the checker, and nobody is told before that", async () => {
+  test("goes to the checker, and nobody is told before that", { tags: "ci" }, async () => {
     await office.edit({ from: "09:00" })
     await office.deliver()
     const checker = await signedIn(await makeUser("李秋实", "CHECKER"))
@@ -165,7 +166,9 @@ describe("undoing an edit", () => {
     expect(await office.deliver()).toEqual(EVERYBODY)
   })
 
-  test("is refused with the name of whoever has moved seats since, and is not found by a stranger", async () => {
+  test("is refused with the name of whoever has moved seats since, and is not found by a stranger", {
+    tags: "ci",
+  }, async () => {
     await office.edit({ from: "09:00" })
     await office.deliver()
     const { id } = await db().step.findFirstOrThrow({ where: { area: "small-meetings" } })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { mkdirSync, writeFileSync } from "node:fs"
 import { beforeAll, describe, expect, it } from "vitest"
 import { recordMeetingLeave } from "@/lib/core/presence/store/meeting-leave"
@@ -204,7 +205,7 @@ it("words the papers in English, with nothing printed over anything else", async
   }
 })
 
-it("gives no paper to door staff or to an account that may not see the meeting", async () => {
+it("gives no paper to door staff or to an account that may not see the meeting", { tags: "ci" }, async () => {
   const door = await makeUser("门岗", "DOOR")
   await db().eventMember.create({ data: { eventId: ids.eventId, userId: door.id } })
   const input = { ...ids, paper: "list", format: "pdf" } as const
@@ -260,12 +261,12 @@ describe("the seats", () => {
   })
 })
 
-it("gives the reasons for leave in the report that is asked for with them", async () => {
+it("gives the reasons for leave in the report that is asked for with them", { tags: "ci" }, async () => {
   const file = accepted(await printUnitPaper(office.admin, { ...ids, paper: "reasons", format: "docx" }, when))
   expect(await read(file)).toContain("住院")
 })
 
-it("prints no word of a congress, and no reason for leave, on any other paper", async () => {
+it("prints no word of a congress, and no reason for leave, on any other paper", { tags: "ci" }, async () => {
   const { admin } = office
   const asked = []
   for (const kind of DOCUMENT_KINDS) for (const format of ["pdf", "xlsx"]) asked.push(() => document({ kind, format }))

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest"
 import { membersOn } from "@/lib/core/directory/queries/bodies"
 import { archiveBody } from "@/lib/core/directory/store/bodies"

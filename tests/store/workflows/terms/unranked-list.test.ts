@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { openQuestions } from "@/lib/core/imports/schema/preview"
 import { NEW_PERSON } from "@/lib/core/people/rules/import/who"

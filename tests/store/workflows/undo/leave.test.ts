@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { decidePresence } from "@/lib/core/leave/store/decide"
@@ -95,7 +96,9 @@ test("an approval is taken back to the request, gives all back once, and is made
   expect([await busy.holds(), await db().carRequest.count()]).toEqual([EVERYTHING, 1])
 })
 
-test("decisions through the API are taken back in their order, and only by those who decide", async () => {
+test("decisions through the API are taken back in their order, and only by those who decide", {
+  tags: "ci",
+}, async () => {
   const busy = await busySession()
   const { organiser, clerk, eventId } = busy
   const { presenceId } = await requested(busy)
@@ -116,7 +119,9 @@ test("decisions through the API are taken back in their order, and only by those
   expect([(await rowOf(presenceId)).decision, await busy.holds()]).toEqual(["PENDING", EVERYTHING])
 })
 
-test("a substitute leaves the list and returns, and whoever entered the request cannot approve it by redo", async () => {
+test("a substitute leaves the list and returns, and whoever entered the request cannot approve it by redo", {
+  tags: "ci",
+}, async () => {
   const busy = await busySession()
   const { organiser, eventId } = busy
   const colleague = await colleagueIn(busy)
@@ -168,7 +173,9 @@ test("when the desk has cleared the seat, undoing the approval has Today offer t
   expect(await offered()).toBe(changeId)
 })
 
-test("an absence among the appointments, and its deletion, are taken back and made again with their leave", async () => {
+test("an absence among the appointments, and its deletion, are taken back and made again with their leave", {
+  tags: "ci",
+}, async () => {
   const busy = await busySession()
   const { organiser, clerk, id } = busy
   const state = async () => [

@@ -1,3 +1,4 @@
+// @module-tag long
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
@@ -128,7 +129,9 @@ it("what cannot come back is named and nothing changes, until the rest is asked 
   expect((await seated()).find((taken) => taken.seatId === seatId)?.id).toBe(other.id)
 })
 
-it("a seat that the hall has lost, rows that are too large, and a column that an upgrade demands are named too", async () => {
+it("a seat that the hall has lost, rows that are too large, and a column that an upgrade demands are named too", {
+  tags: "ci",
+}, async () => {
   const [{ id, participationId }] = await seated()
   await db().seatAssignment.update({ where: { id }, data: { seatId: "gone" } })
   await sql(
@@ -144,7 +147,7 @@ it("a seat that the hall has lost, rows that are too large, and a column that an
   expect(code(await turn(stepId, { anyway: true }))).toBe("ok")
 })
 
-it("a step that holds no rows, as the releases wrote them, still brings its person back", async () => {
+it("a step that holds no rows, as the releases wrote them, still brings its person back", { tags: "ci" }, async () => {
   const [{ participationId: id }] = await seated()
   await remove(id)
   await sql(`UPDATE "Step" SET data = data - 'removed'`)
@@ -152,7 +155,7 @@ it("a step that holds no rows, as the releases wrote them, still brings its pers
   expect(await db().participation.count({ where: { id } })).toBe(1)
 })
 
-it("somebody erased in another event stays in no step of the event that they have left", async () => {
+it("somebody erased in another event stays in no step of the event that they have left", { tags: "ci" }, async () => {
   const [{ participationId: id }] = await seated()
   const { personId, person } = await db().participation.findUniqueOrThrow({ where: { id }, include: { person: true } })
   const elsewhere = await event()

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from "vitest"
 import { writeAudit } from "@/lib/core/audit/store"
 import { OFFICE_ID } from "@/lib/core/events/schema"
@@ -64,7 +65,7 @@ async function logistics(hotelName: string) {
   return { ...session, idOf, hotelId, roomOf, hotel, rooms, needs, move, furnish }
 }
 
-test("every table has its rows noted, except logs, messages, accounts and links", async () => {
+test("every table has its rows noted, except logs, messages, accounts and links", { tags: "ci" }, async () => {
   const noted = await notedTables()
   const others = [...(await catalogueOf(db())).tables.keys()].filter(
     (name) => !noted.includes(name) && !/^_/.test(name),
@@ -167,7 +168,9 @@ test("undo names whom it tells again, and tells them only once that is agreed", 
   expect(stepText(redo[0], wording)).toBe("安排房间“王伟”")
 })
 
-test("undo overwrites nothing that came later, and takes back one field beside a later change of another", async () => {
+test("undo overwrites nothing that came later, and takes back one field beside a later change of another", {
+  tags: "ci",
+}, async () => {
   const { eventId, organiser, clerk, outsider, hotel, rooms, needs, move, roomOf } = await logistics("北门宾馆")
   const made = async (change: () => Promise<object>) => {
     accepted(await change())
@@ -226,7 +229,9 @@ test("a bed that another event has taken meanwhile does not come back", async ()
   expect(await turnStep(first.organiser, left)).toMatchObject({ refusal: { code: "bed_refused", why: "other_event" } })
 })
 
-test("a step that has moved a meeting cannot be taken back by its rows, and erasure deletes the steps of a person", async () => {
+test("a step that has moved a meeting cannot be taken back by its rows, and erasure deletes the steps of a person", {
+  tags: "ci",
+}, async () => {
   const { eventId, organiser, opening, furnish, move, idOf } = await logistics("江畔宾馆")
   await inTransaction(async (tx) => {
     await keepStep(tx, organiser, LODGING_STEPS, eventId)

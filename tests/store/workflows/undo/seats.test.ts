@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, describe, expect, it } from "vitest"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import type { UserActor } from "@/lib/kernel/actor"

@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it } from "vitest"
 import { lettersFor, paperOfLetter } from "@/lib/session/letters/queries"
 import type { LetterContent } from "@/lib/session/letters/schema"

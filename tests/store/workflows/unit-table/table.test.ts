@@ -1,3 +1,4 @@
+// @module-tag long
 import { beforeAll, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { db } from "@/lib/platform/db"
@@ -273,7 +274,7 @@ it("saves nothing of a paste when a colleague has changed one of its rows", asyn
   expect(await rowsOf("区教育局")).toMatchObject([{ name: "" }])
 })
 
-it("reads another meeting's row, and a stranger's meeting, as not found", async () => {
+it("reads another meeting's row, and a stranger's meeting, as not found", { tags: "ci" }, async () => {
   const [own, other] = [await call("区财政局、区教育局负责人"), await call("区财政局、区教育局负责人")]
   expect(refusalOf(await own.change({ kind: "remove", ...(await other.place("区财政局")) }))).toBe("no_such_person")
   const stranger = await makeUser("外人", "ORGANISER")
