@@ -23,7 +23,9 @@ export const CALENDAR_NOUNS = SHOWN_NOUNS.filter((noun) => SCHEDULE_PARTS[noun]?
 export function stampsOf(now: Date, nouns: readonly string[]): Prisma.Sql {
   const pairs = nouns.flatMap((noun) => {
     const stamp = SCHEDULE_PARTS[noun]?.stamp
-    return stamp ? Prisma.sql`${noun}::text, (SELECT json_agg(own)::text FROM (${stamp(now)}) own)` : []
+    return stamp
+      ? Prisma.sql`${noun}::text, (SELECT json_agg(own ORDER BY own::text)::text FROM (${stamp(now)}) own)`
+      : []
   })
   return Prisma.sql`json_strip_nulls(json_build_object(${pairs.length > 0 ? Prisma.join(pairs) : Prisma.empty}))`
 }

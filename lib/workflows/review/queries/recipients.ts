@@ -1,17 +1,24 @@
+import type { Addressees } from "@/lib/core/notices/store/tell-people"
 import { linkActorId } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
 import type { Recipients } from "../schema"
 
-/** The names of those whom a transaction has told, by person id. */
-type Told = Readonly<Record<"sent" | "toCall", ReadonlyMap<string, string>>>
+/** The names that are in `some` more often than in `all`. Ids will not do: a preview's new people get others when it is saved. */
+function surplus(some: readonly string[], all: Iterable<string>): string[] {
+  const counts = groupedBy([...all], (name) => name)
+  return [...groupedBy(some, (name) => name)]
+    .filter(([name, { length }]) => length > (counts.get(name)?.length ?? 0))
+    .map(([name]) => name)
+}
 
 /** Whom a version has told in this transaction. Without an id, it was blocked. Callers check permissions. */
 export async function loadRecipients(
   tx: Tx,
   eventId: string,
   versionId: string | null,
-  { sent, toCall }: Told,
+  { sent, toCall }: Addressees,
 ): Promise<Recipients> {
   const names = new Map([...sent, ...toCall])
   const all = fingerprint([...names.values()].sort().join())
@@ -33,11 +40,10 @@ export async function differsOnlyByReplies(
   eventId: string,
   shown: Recipients,
   { beyondPlan }: Recipients,
-  { sent, toCall }: Told,
+  { sent, toCall }: Addressees,
 ): Promise<boolean> {
-  const were = new Set(shown.beyondPlan)
-  const are = new Set([...sent.values(), ...toCall.values()])
-  const differing = [...beyondPlan.filter((name) => !were.has(name)), ...[...were].filter((name) => !are.has(name))]
+  const told = new Map([...sent, ...toCall]).values()
+  const differing = [...surplus(beyondPlan, shown.beyondPlan), ...surplus(shown.beyondPlan, told)]
   if (differing.length === 0) return true
   const repliers = await tx.$queryRaw<{ name: string }[]>`
     SELECT DISTINCT "actorName" AS name FROM "AuditEntry"

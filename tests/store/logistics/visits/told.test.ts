@@ -109,6 +109,7 @@ test.each(["removed and rung", "replaced and never reached"])(
     expect(await isKeptAt(now)).toBe(true)
     if (fate === "removed and rung") await tellEverybody(now)
     expect(await isKeptAt(fate === "removed and rung" ? now : new Date(`${DAY}T11:01+08:00`))).toBe(false)
+    expect(await db().auditEntry.count({ where: { action: "visit.guests_delete" } })).toBe(1)
   },
 )
 

@@ -134,29 +134,36 @@ describe("after the preview", () => {
     expect((await forum.published("Keynote")).chair).toEqual([])
   })
 
-  test("beside replies, a shift's new holder whom the preview did not count refuses the press", async () => {
-    const forum = await reviewing()
-    const { actor, eventId } = forum
-    const hours = { from: `${THURSDAY}T13:00`, to: `${THURSDAY}T17:00` }
-    const shift = { eventId, post: "Door", needed: 2, meetingId: (await forum.meeting("Coins")).id, ...hours }
-    const [shiftId] = accepted(await saveShift(actor, saveRotaShiftInput.parse(shift), NOW)).ids
-    const personIds = [await forum.idOf("Cy Diaz"), await forum.idOf("Ann Young")]
-    const putOn = async (personId) =>
-      accepted(await addHolder(actor, { eventId, shiftId, personId, fromShiftId: null }, NOW))
-    accepted(await addHelpers(actor, { eventId, personIds, lines: "" }, NOW))
-    await putOn(personIds[0])
-    accepted(await sendRota(actor, { eventId }, NOW))
-    await forum.move("Coins")
-    const held = [`place:${(await forum.meeting("Keynote")).id}`]
-    const first = await forum.preview(held)
-    await says("Bo Chen", { answers: { Workshop: "Maps" } })(forum)
-    await putOn(personIds[1])
-    expect(codeOf(await first.publish())).toBe("draft_changed")
-    const second = await forum.preview(held)
-    await says("Bo Chen", { answers: { Workshop: "Coins" } })(forum)
-    await says("Ann Young", { reply: "DECLINED" })(forum)
-    accepted(await second.publish())
-  })
+  test.each(["Ann Young", "Cy Diaz"])(
+    "beside replies, a shift's new holder %s, whom the preview did not count, refuses the press",
+    async (name) => {
+      const forum = await reviewing()
+      const { actor, eventId } = forum
+      const hours = { from: `${THURSDAY}T13:00`, to: `${THURSDAY}T17:00` }
+      const shift = { eventId, post: "Door", needed: 2, meetingId: (await forum.meeting("Coins")).id, ...hours }
+      const [shiftId] = accepted(await saveShift(actor, saveRotaShiftInput.parse(shift), NOW)).ids
+      const personIds = [await forum.idOf("Cy Diaz"), await forum.idOf("Ann Young")]
+      const rename = (to) =>
+        db().person.updateMany({ where: { participations: { some: { id: personIds[1] } } }, data: { name: to } })
+      await rename(name)
+      const putOn = async (personId) =>
+        accepted(await addHolder(actor, { eventId, shiftId, personId, fromShiftId: null }, NOW))
+      accepted(await addHelpers(actor, { eventId, personIds, lines: "" }, NOW))
+      await putOn(personIds[0])
+      accepted(await sendRota(actor, { eventId }, NOW))
+      await forum.move("Coins")
+      const held = [`place:${(await forum.meeting("Keynote")).id}`]
+      const first = await forum.preview(held)
+      await says("Bo Chen", { answers: { Workshop: "Maps" } })(forum)
+      await putOn(personIds[1])
+      expect(codeOf(await first.publish())).toBe("draft_changed")
+      await rename("Ann Young")
+      const second = await forum.preview(held)
+      await says("Bo Chen", { answers: { Workshop: "Coins" } })(forum)
+      await says("Ann Young", { reply: "DECLINED" })(forum)
+      accepted(await second.publish())
+    },
+  )
 
   test("no reply stops a submission, or releases what was held back", async () => {
     const forum = await reviewing()
