@@ -1,7 +1,14 @@
 // What typing and pasting do to the joining details in a form, so that all four stay those of one meeting.
 
 import { digitsOf } from "./codes"
-import { editJoinDetails, hasJoinDetails, type JoinDetails, type JoinField, withoutLinkPasscode } from "./details"
+import {
+  editJoinDetails,
+  hasJoinDetails,
+  type JoinDetails,
+  type JoinField,
+  type SomeJoinDetails,
+  withoutLinkPasscode,
+} from "./details"
 import { readInvitation } from "./invitation"
 import { classifyLink } from "./links"
 
@@ -17,11 +24,15 @@ function withNumber(before: JoinDetails, joinNumber: string): JoinDetails {
   return { ...before, joinNumber, joinUrl, joinDialIn }
 }
 
+/** `editJoinDetails`, where a new meeting ID without a link also changes the link and the dial-in line. */
+export const editWithNumber = (before: JoinDetails, edit: SomeJoinDetails): JoinDetails =>
+  editJoinDetails(edit.joinUrl === undefined ? withNumber(before, edit.joinNumber ?? before.joinNumber) : before, edit)
+
 /** The details once this meeting ID and passcode have been typed. */
 export const withTypedCodes = (
   before: JoinDetails,
   { joinNumber, joinPasscode }: Pick<JoinDetails, "joinNumber" | "joinPasscode">,
-): JoinDetails => editJoinDetails(withNumber(before, joinNumber), { joinPasscode })
+): JoinDetails => editWithNumber(before, { joinNumber, joinPasscode })
 
 /** What came with another link goes with it, and what has been entered since stays. */
 function withLink(present: JoinDetails, linked: JoinDetails, joinUrl: string): JoinDetails {
