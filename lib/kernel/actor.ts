@@ -16,6 +16,8 @@ export type DelegateActor = {
   readonly participationId: string
   readonly eventId: string
   readonly name: string
+  /** By the code on a slip, which others may see. Such a visitor gets no joining details. */
+  readonly bySlip?: boolean
 }
 
 /** Whoever has opened a standing link: a person or a unit's contact, outside any event. */

@@ -4,9 +4,11 @@ import { joinLines } from "@/lib/session/itineraries/rules/online"
 import type { OwnMeeting } from "./meeting-standing"
 
 /** The meeting number, passcode and dial-in line. Like the link, they are not printed with the page. */
-export function JoinCodes({ words: { changes }, entry }: Pick<OwnMeeting, "words" | "entry">): ReactNode {
+export function JoinCodes({ words: { t, changes }, entry }: Pick<OwnMeeting, "words" | "entry">): ReactNode {
   const { joinNumber, joinPasscode, joinDialIn } = entry
-  if (entry.away || entry.cancelled || !(joinNumber || joinPasscode || joinDialIn)) return null
+  if (entry.away || entry.cancelled) return null
+  if (entry.hidesJoining) return <small className="no-print mt-1 block">{t("joinByInvitation")}</small>
+  if (!(joinNumber || joinPasscode || joinDialIn)) return null
   const [dialIn] = joinLines({ joinDialIn }, changes)
   const href = dialAddress(joinDialIn ?? "")
   return (

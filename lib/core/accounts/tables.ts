@@ -47,8 +47,8 @@ export const accountTables = {
       standingLinkId: leftOut(cascading(perhaps("StandingLink"))),
     },
     {
-      unique: [["tokenHash"]],
-      internal: "tokenHash createdAt revokedAt seenVersion invitedAt language",
+      unique: [["tokenHash"], ["slipHash"]],
+      internal: "tokenHash slipHash createdAt revokedAt seenVersion invitedAt language",
       inFile: `"lastOpenedAt" IS NOT NULL`,
     },
   ),

@@ -82,7 +82,7 @@ const stateOfLink = readTogether<string, { state: string }>(
   ${PREPARED} SELECT ask.nth::int, one.state FROM unnest((SELECT ${hashes}::text[])) WITH ORDINALITY AS ask(hash, nth), LATERAL (
     SELECT md5(coalesce(link.language, '') || ${OWN_STATE} || ${stateOfNouns(clock.now(), NOUNS)}) AS state
     FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId" JOIN "Event" e ON e.id = place."eventId"
-    WHERE link."tokenHash" = ask.hash AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL LIMIT 1) one`,
+    WHERE ask.hash IN (link."tokenHash", link."slipHash") AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL LIMIT 1) one`,
 )
 
 /** Changes whenever anything does that stands on the page of a personal link. Undefined for a link that opens nothing. */
@@ -114,7 +114,7 @@ export const standingPageState = async (token: string): Promise<string | undefin
 export async function loadLinkLocale(token: string): Promise<Locale | undefined> {
   const hash = linkTokenHash(token)
   const [link] = await db().$queryRaw<{ language: string | null }[]>`
-    ${PREPARED} SELECT language FROM "PersonalLink" WHERE "tokenHash" = ${hash} AND "revokedAt" IS NULL
+    ${PREPARED} SELECT language FROM "PersonalLink" WHERE ${hash} IN ("tokenHash", "slipHash") AND "revokedAt" IS NULL
     UNION ALL (SELECT link.language FROM "StandingLink" standing JOIN "Participation" place ON place."personId" = standing."personId"
       JOIN "PersonalLink" link ON link."participationId" = place.id
       WHERE standing."tokenHash" = ${hash} AND standing."revokedAt" IS NULL AND link.language IS NOT NULL

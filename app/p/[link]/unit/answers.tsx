@@ -14,6 +14,7 @@ import { askedBy } from "@/lib/platform/asker"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { reportFormat } from "@/lib/session/documents/schema/report"
+import { withPresentJoinDetails } from "@/lib/session/itineraries/queries/notice-text"
 import { previewUpload } from "@/lib/session/unit-receipts/queries/import"
 import { openNoticesOf } from "@/lib/session/unit-receipts/queries/open-notices"
 import { awaitsConfirming, replyMarksOf } from "@/lib/session/unit-receipts/queries/unit-page"
@@ -59,7 +60,11 @@ export async function unitPage(at: UnitReader, request: Request, refused?: Refus
   if (!own) return actor.kind === "delegate" ? linkPage({ ...frame, title: words.t("forUnit") }, headPart) : gonePage()
   const { event } = own
   const members = own.members.filter(({ awaitsName }) => !awaitsName)
-  const [occasion, marks] = await Promise.all([loadCurrentOccasion(event, own, clock.now()), replyMarksOf(members)])
+  const [current, marks] = await Promise.all([loadCurrentOccasion(event, own, clock.now()), replyMarksOf(members)])
+  const { notice } = current
+  const isBySlip = actor.kind === "delegate" && actor.bySlip
+  const occasion =
+    notice && isBySlip ? { ...current, notice: { ...notice, body: withPresentJoinDetails(notice.body) } } : current
   const title = listed(own.units, words.locale)
   const seen = own.members.length > members.length ? <span hidden data-seen={`tab=unit&event=${eventId}`} /> : null
   if (occasion.isCalledOff)

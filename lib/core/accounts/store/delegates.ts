@@ -29,9 +29,10 @@ const OPENED_AGAIN_AFTER_MS = 60 * 60_000
 const linkRow = readTogether<string, LinkRow>(
   (tx, hashes) => tx.$queryRaw`
     ${PREPARED} SELECT ask.nth::int, link.id AS "linkId", link."participationId", link."seenVersion", link.language,
+      link."tokenHash" <> ask.hash AS "bySlip",
       place."eventId", place."tasksOnly", person."isPlaceholder", person.name,
       ${OWN_ROLES.duty} AS "keepsDuty", ${OWN_ROLES.unit} AS "actsForUnit"
-    FROM unnest(${hashes}::text[]) WITH ORDINALITY AS ask(hash, nth) JOIN "PersonalLink" link ON link."tokenHash" = ask.hash
+    FROM unnest(${hashes}::text[]) WITH ORDINALITY AS ask(hash, nth) JOIN "PersonalLink" link ON ask.hash IN (link."tokenHash", link."slipHash")
     JOIN "Participation" place ON place.id = link."participationId"
     JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = place."eventId"
     WHERE link."revokedAt" IS NULL AND place."listedUntil" IS NULL AND e."archivedAt" IS NULL`,
@@ -50,7 +51,7 @@ export async function delegateByToken(
   if (!looksLikeLinkToken(token)) return null
   const row = await linkRow(db(), linkTokenHash(token))
   if (!row) return null
-  const { nth: _, language, tasksOnly, isPlaceholder, ...delegate } = row
+  const { nth: _, language, tasksOnly, isPlaceholder, bySlip, ...delegate } = row
   const linkKind = tasksOnly ? "helper" : isPlaceholder ? "placeholder" : "personal"
   if (!linkMay(linkKind, topic, mode)) return null
   return {
@@ -59,18 +60,25 @@ export async function delegateByToken(
     ...delegate,
     ...(tasksOnly && { tasksOnly }),
     ...(isPlaceholder && { isPlaceholder }),
+    ...(bySlip && { bySlip }),
     language: readerLocale(language),
   }
 }
 
-/** Records that the holder read a page of these links as it stood at `shownAt`: at once after a new notice, otherwise once an hour. */
-export const noteLinksOpened = (tokens: readonly string[], shownAt: Date): Promise<number> =>
-  db().$executeRaw`
+/**
+ * Records that the holder read a page of these links as it stood at `shownAt`: at once after a new notice, otherwise once an hour.
+ * A slip's page does not say how to join, so it does not count for somebody who attends online.
+ */
+export function noteLinksOpened(tokens: readonly string[], shownAt: Date): Promise<number> {
+  const hashes = tokens.map((token) => linkTokenHash(token))
+  return db().$executeRaw`
     ${PREPARED} UPDATE "PersonalLink" link SET "lastOpenedAt" = greatest("lastOpenedAt", ${shownAt})
-    WHERE "tokenHash" = ANY(${tokens.map((token) => linkTokenHash(token))})
+    WHERE ("tokenHash" = ANY(${hashes}) OR "slipHash" = ANY(${hashes})
+        AND NOT (SELECT "attendsOnline" FROM "Participation" WHERE id = link."participationId"))
       AND ("lastOpenedAt" IS NULL OR "lastOpenedAt" < ${new Date(shownAt.getTime() - OPENED_AGAIN_AFTER_MS)} OR EXISTS (
         SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
         WHERE r."participationId" = link."participationId" AND n."createdAt" > link."lastOpenedAt"))`
+}
 
 /** 知道了: stores that the delegate has seen the changes up to this published version. Never goes back. */
 export async function acknowledgeVersion(delegate: DelegateActor, version: number, tx: Tx = db()): Promise<void> {

@@ -104,6 +104,18 @@ export async function makeLinks(
   return made.map(({ participationId, token }) => ({ participationId, path: linkPath(token) }))
 }
 
+/** The paths that slips carry in place of these links. They are revoked with them. */
+export async function slipLinksFor(tx: Tx, links: readonly IssuedLink[]): Promise<IssuedLink[]> {
+  const secret = key()
+  const tokens = links.map(({ path }) => path.slice(linkPath("").length))
+  const slipTokens = tokens.map((token) => linkToken(token, secret))
+  await tx.$executeRaw`
+    UPDATE "PersonalLink" SET "slipHash" = slip
+    FROM unnest(${tokens.map(linkTokenHash)}::text[], ${slipTokens.map(linkTokenHash)}::text[]) AS pair(hash, slip)
+    WHERE "tokenHash" = hash AND "slipHash" IS NULL`
+  return links.map((link, at) => ({ ...link, path: linkPath(slipTokens[at] ?? "") }))
+}
+
 /**
  * The paths of people's pages for messages that leave now. None when all their links were revoked. Makes a link when
  * theirs come from another secret.

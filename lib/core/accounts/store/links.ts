@@ -11,6 +11,7 @@ import {
   lockLinkHolders,
   makeLinks,
   printableLink,
+  slipLinksFor,
 } from "./link-rows"
 
 /** Records a name or the number of people, never a token. */
@@ -28,12 +29,13 @@ const record = (tx: Tx, actor: Actor, eventId: string, action: string, holders: 
 
 /**
  * The current links of these people, for slips and messages. Creates missing ones. Printing again gives the same links.
- * Requires the area people or notices. Returned in the given order, one per person.
+ * Requires the area people or notices. Returned in the given order, one per person. Those `forSlips` open no joining details.
  */
 export function linkTokensFor(
   actor: Actor,
   eventId: string,
   participationIds: readonly string[],
+  { forSlips = false }: { forSlips?: boolean } = {},
 ): Promise<Outcome<IssuedLink[], LinkRefusal>> {
   return inTransaction(async (tx) => {
     const holders = await lockLinkHolders(tx, actor, eventId, participationIds, { listedUntil: null })
@@ -45,7 +47,8 @@ export function linkTokensFor(
       await record(tx, actor, eventId, "link.issue", without)
     }
     await noteKnownPages(tx, actor, participationIds)
-    return accept([...new Set(participationIds)].flatMap((id) => known.get(id) ?? []))
+    const links = [...new Set(participationIds)].flatMap((id) => known.get(id) ?? [])
+    return accept(forSlips ? await slipLinksFor(tx, links) : links)
   })
 }
 

@@ -88,7 +88,8 @@ export async function deskFor(
     words.t,
   )
   const rows = await db().$queryRaw<{ id: string; unit: string; hashes: string[] }[]>`
-    SELECT place.id, person.unit, ARRAY(SELECT "tokenHash" FROM "PersonalLink" WHERE "participationId" = place.id AND "revokedAt" IS NULL) AS hashes
+    SELECT place.id, person.unit, ARRAY(SELECT hash FROM "PersonalLink", unnest(ARRAY["tokenHash", "slipHash"]) hash
+      WHERE "participationId" = place.id AND "revokedAt" IS NULL AND hash IS NOT NULL) AS hashes
     FROM "Participation" place JOIN "Person" person ON person.id = place."personId" WHERE place."eventId" = ${eventId}`
   const waitedFor = await loadWaitedFor(db(), eventId)
   const details = new Map(rows.map((row) => [row.id, row]))

@@ -77,9 +77,10 @@ export const digestOfLink = (tokenHash: string): string =>
 
 async function doorIndex(eventId: string, roll: Roll): Promise<DoorIndex> {
   const rows = await db().$queryRaw<
-    { id: string; tail: string; card: string | null; tokenHash: string | null; revoked: boolean }[]
+    { id: string; tail: string; card: string | null; hashes: (string | null)[]; revoked: boolean }[]
   >`
-    SELECT place.id, right(person.phone, 4) AS tail, card.digest AS card, link."tokenHash", link."revokedAt" IS NOT NULL AS revoked
+    SELECT place.id, right(person.phone, 4) AS tail, card.digest AS card, ARRAY[link."tokenHash", link."slipHash"] AS hashes,
+      link."revokedAt" IS NOT NULL AS revoked
     FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
     LEFT JOIN "CheckInCard" card ON card."participationId" = place.id
     LEFT JOIN "PersonalLink" link ON link."participationId" = place.id
@@ -88,13 +89,13 @@ async function doorIndex(eventId: string, roll: Roll): Promise<DoorIndex> {
   const codes: Record<string, number> = {}
   const cards: Record<string, number> = {}
   const revoked: Record<string, number> = {}
-  for (const { id, tail, card, tokenHash, revoked: ended } of rows) {
+  for (const { id, tail, card, hashes, revoked: ended } of rows) {
     const place = placesInRoll(roll).get(id)
     if (place === undefined) continue
     if (roll.people[place]?.expected || roll.people[place]?.mayCome) tails[place] = tail
     if (card) cards[card] = place
     const list = ended ? revoked : codes
-    if (tokenHash) list[digestOfLink(tokenHash)] = place
+    for (const hash of hashes) if (hash) list[digestOfLink(hash)] = place
   }
   return {
     searchKeys: roll.people.map(({ name }) => knownSearchKey(splitAnnotation(name).name)),

@@ -263,6 +263,7 @@ async function personalCodes(actor: UserActor, { plan }: Paper): Promise<Outcome
     actor,
     plan.event.id,
     still.map(({ id }) => id),
+    { forSlips: true },
   )
   if (!links.ok) return links
   const codes = new Map<string, string>()

@@ -6,7 +6,7 @@ import { db } from "@/lib/platform/db"
 import { diffItineraries } from "../rules/diff"
 import type { Change, ItineraryEntry } from "../schema"
 import { loadNotifiedChanges } from "./notice-changes"
-import type { OwnPart } from "./own"
+import { type OwnPart, ownPart } from "./own"
 import { loadEarlierEntries } from "./schedules"
 
 /** What late changes have told somebody since a version, and still holds. */
@@ -55,7 +55,9 @@ export async function changesSince(delegate: DelegateActor, part: OwnPart, seenV
   const baseline = Math.max(1, seenVersion)
   if (!part.version || part.version.number <= baseline) return []
   const before = await loadEarlierEntries(db(), delegate, baseline)
-  const planned = before ? diffItineraries(before, part.entries) : []
+  // A change of joining details is said without them, so a slip's page says it too.
+  const whole = delegate.bySlip ? await ownPart({ ...delegate, bySlip: false }) : part
+  const planned = before && whole ? diffItineraries(before, whole.entries) : []
   const notified = await loadNotifiedChanges(db(), delegate.participationId, baseline)
   const speeches = [...notified.values()]
     .flat()

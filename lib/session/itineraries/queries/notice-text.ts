@@ -1,5 +1,6 @@
 import { JOIN_FIELDS, type SomeJoinDetails } from "@/lib/kernel/joining/details"
 import { LOCALES } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { wordsFor } from "@/lib/platform/messages"
 import { joinLines } from "../rules/online"
 
@@ -9,6 +10,7 @@ import { joinLines } from "../rules/online"
  */
 export function withPresentJoinDetails(body: string, present: SomeJoinDetails = {}): string {
   let lines = body.split("\n")
+  let hadDetails = false
   // The text is in the language that the office had then.
   for (const locale of LOCALES) {
     const t = wordsFor(locale, "changes")
@@ -16,6 +18,7 @@ export function withPresentJoinDetails(body: string, present: SomeJoinDetails = 
     const isDetail = (line: string): boolean => labels.some((label) => line.startsWith(label))
     const first = lines.findIndex(isDetail)
     lines = lines.flatMap((line, at) => (at === first ? joinLines(present, t) : isDetail(line) ? [] : line))
+    hadDetails ||= first >= 0
   }
-  return lines.join("\n")
+  return [...lines, ...(hadDetails ? [] : joinLines(present, wordsFor(officeLocale(), "changes")))].join("\n")
 }

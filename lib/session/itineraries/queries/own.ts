@@ -4,6 +4,7 @@ import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
 import type { DelegateActor } from "@/lib/kernel/actor"
+import { hasJoinDetails, withoutJoinDetails } from "@/lib/kernel/joining/details"
 import { db, PREPARED } from "@/lib/platform/db"
 import { publicEntries } from "../rules/itineraries"
 import type { Detailed } from "../rules/session-details"
@@ -89,6 +90,9 @@ async function loadOpenSessions(readerId: string, row: Raw): Promise<Detailed<It
   return withSessionDetails(readerId, row, open)
 }
 
+const withJoiningHidden = (entry: Detailed<ItineraryEntry>): Detailed<ItineraryEntry> =>
+  hasJoinDetails(entry) ? { ...withoutJoinDetails(entry), hidesJoining: true } : entry
+
 /**
  * A delegate's own part of the latest published version, without data of others, and with the leave they have now. Leave
  * does not hold at the meetings that they `cameTo` after all. `known`: their schedule, if the caller has read it. Null: no longer listed.
@@ -117,6 +121,9 @@ export async function ownPart(
   const schedule = known ?? (await loadSchedules(db(), row.versionId ? [participationId] : [])).get(participationId)
   const presence = (await presenceOfPeople([participationId]))(participationId)
   const { eventId: id, title, shortTitle, zone, startsOn, endsOn, name, category, versionId, number, publishedAt } = row
+  const shown = (entries: Detailed<ItineraryEntry>[]): Detailed<ItineraryEntry>[] =>
+    delegate.bySlip ? entries.map(withJoiningHidden) : entries
+  const entries = withPresence(schedule?.entries ?? [], participationId, presence, cameTo)
   return {
     event: {
       id,
@@ -134,12 +141,8 @@ export async function ownPart(
     represented: mayBeRepresented(category, row),
     groupName: await publishedGroup(participationId, row),
     version: versionId && number && publishedAt ? { id: versionId, number, publishedAt } : null,
-    entries: await withSessionDetails(
-      participationId,
-      row,
-      withPresence(schedule?.entries ?? [], participationId, presence, cameTo),
-    ),
-    ...(row.sessionsOnly && { programme: await loadOpenSessions(participationId, row) }),
+    entries: shown(await withSessionDetails(participationId, row, entries)),
+    ...(row.sessionsOnly && { programme: shown(await loadOpenSessions(participationId, row)) }),
     mastheadState: row.mastheadState,
   }
 }

@@ -39,7 +39,12 @@ export function sessionDetails({ meetings, people }: PlanSnapshot): Map<string, 
 }
 
 /** `moderates`: the reader moderates the session. */
-export type Detailed<Line> = Line & { readonly details?: SessionDetails; readonly moderates?: boolean }
+export type Detailed<Line> = Line & {
+  readonly details?: SessionDetails
+  readonly moderates?: boolean
+  /** The session has joining details, which this reader does not get. */
+  readonly hidesJoining?: boolean
+}
 type CalendarLine = { readonly meetingId: string; readonly sequence: number; readonly removed?: boolean }
 
 /**

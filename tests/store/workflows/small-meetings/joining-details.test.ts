@@ -1,8 +1,14 @@
 import { readFileSync } from "node:fs"
+import QRCode from "qrcode"
 import { renderToStaticMarkup } from "react-dom/server"
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest"
 import NoticePage from "@/app/p/[link]/n/[recipientId]/page"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { revokeLink } from "@/lib/core/accounts/store/links"
+import { currentRoll } from "@/lib/day/attendance/queries/roll"
+import { codeDigest } from "@/lib/day/attendance/rules/codes"
 import { readInvitation } from "@/lib/kernel/joining/invitation"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { sentNoticeBlocks } from "@/lib/session/documents/queries/sent-notices"
@@ -16,6 +22,7 @@ import { jar } from "@/tests/support/framework/headers"
 import { newLink } from "@/tests/support/new-link"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { get } from "@/tests/support/releases/visitor"
+import { discoverRoutes } from "@/tests/support/routes/discover"
 import { makeUser } from "@/tests/support/users"
 import { addressOf, EVERYBODY, type SentMeeting, sentMeeting } from "./sent-meeting"
 
@@ -115,6 +122,37 @@ test("no paper, export or audit entry has them", async () => {
   expect(addresses.filter((_, at) => secretsIn(texts[at]).length > 0)).toEqual([])
 })
 
+test("a slip's code opens every page of its holder without them, passes the door, and ends with the link", async () => {
+  await sent.deliver()
+  await sent.edit({ joinPasscode: "602418" })
+  const { eventId, meetingId } = sent
+  const { id } = await sent.placeOf("丁一")
+  await signIn(sent.admin)
+  const drawn = vi.spyOn(QRCode, "toString")
+  await read(`/api/events/${eventId}/documents/slips`)
+  jar.clear()
+  const paths = drawn.mock.calls.map(([address]) => new URL(address).pathname)
+  const holders = await Promise.all(paths.map((path) => delegateByToken(path.slice("/p/".length))))
+  const slip = paths[holders.findIndex(({ participationId }) => participationId === id)]
+
+  const routes = await discoverRoutes((path) => /^\/p\/\[link\](\/[^[]+)?$/.test(path))
+  const pages = routes.filter(({ method }) => method === "GET").map(({ path }) => path.replace("/p/[link]", slip))
+  const texts = []
+  for (const page of [...pages, ...["schedule", "notices", "me"].map((tab) => `${slip}?tab=${tab}`)])
+    texts.push((await read(page)).replaceAll("\r\n ", ""))
+  for (const { id: recipientId } of await db().noticeRecipient.findMany({ where: { participationId: id } }))
+    texts.push(
+      renderToStaticMarkup(await NoticePage({ params: Promise.resolve({ link: slip.slice(3), recipientId }) })),
+    )
+  expect(texts.filter((text) => text.includes("扫凭条打开的页面不显示入会方式")).length).toBeGreaterThan(2)
+  expect([secretsIn(texts.join()), texts.join().includes("602418")]).toEqual([[], false])
+
+  const { index } = await currentRoll({ eventId, meetingId }, clock.now())
+  expect(Object.keys(index.codes)).toEqual(expect.arrayContaining(paths.map(codeDigest)))
+  await revokeLink(sent.admin, eventId, id)
+  expect(await delegateByToken(slip.slice(3))).toBeNull()
+})
+
 test("a clerk reads them in the notice and in a copy only if she sends notices or edits meetings", async () => {
   const clerk = await makeUser("clerk", "CLERK", { eventId: sent.eventId })
   const readNotice = async (areas: string[]) => {
@@ -130,6 +168,9 @@ test("a clerk reads them in the notice and in a copy only if she sends notices o
 test("the API keeps the details with their link, and drops them with it", async () => {
   const patch = async (body: object) => (await call(sent.token, `PATCH /meetings/${sent.meetingId}`, body)).body
   expect(await patch({ title: "调度会" })).toMatchObject(ZOOM)
+  const renumbered = await patch({ joinNumber: "841 0000 1111" })
+  expect(renumbered.joinUrl).toMatch(/zoom\.us\/j\/84100001111$/)
+  expect(JSON.stringify(renumbered)).not.toContain("84105527396")
   const other = { joinUrl: "https://video.example.org/2", joinNumber: "123 456 789" }
   expect(await patch(other)).toMatchObject({ ...other, joinPasscode: "", joinDialIn: "" })
 })

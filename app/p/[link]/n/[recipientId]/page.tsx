@@ -93,6 +93,7 @@ export default async function NoticePage({ params }: Props) {
           <div className="whitespace-pre-wrap break-words">
             <LinkedText text={isOfMeeting ? withPresentJoinDetails(item.body, own) : item.body} />
           </div>
+          {isOfMeeting && own?.hidesJoining ? <p className="mt-2 mb-0">{t("joinByInvitation")}</p> : null}
           {changes.length > 0 ? (
             <ul className="mt-2 mb-0 pl-5">
               {[...new Set(changes.map((change) => changeWords(change, words.changes, zone, words.locale)))].map(
