@@ -1,4 +1,3 @@
-// @module-tag long
 import { beforeAll, expect, test, vi } from "vitest"
 import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
@@ -184,7 +183,7 @@ test.each([
   expect(await statuses(text)).toEqual(expected)
 })
 
-test("health remarks reach only those named for them, and each look is logged", { tags: "ci" }, async () => {
+test("health remarks reach only those named for them, and each look is logged", async () => {
   const personId = await idOf("赵德厚")
   expect(codeOf(await lookAtHealth(administrator, { personId }, NOW))).toBe("not_allowed")
   expect(codeOf(await lookAtHealth(session.outsider, { personId }, NOW))).toBe("no_such_roll")
@@ -305,9 +304,7 @@ test("a route promises no car to somebody who came early or was not met, and who
   accepted(await deleteRound(keeper, { roundId }, NOW))
 })
 
-test("a phone's entries count once, a wish is a task of the responsible person, and a closed round keeps its roll", {
-  tags: "ci",
-}, async () => {
+test("a phone's entries count once, a wish is a task of the responsible person, and a closed round keeps its roll", async () => {
   const { roundId, teamId } = await makeRound("festival", "2027年春节慰问")
   const link = await linkBy(session.second)
   expect(await standingLinksFor(session.second, { personId: leaderId })).toMatchObject([{ path: null }])
@@ -357,9 +354,7 @@ test("a phone's entries count once, a wish is a task of the responsible person, 
   expect(JSON.stringify(left)).not.toContain("李守信")
 })
 
-test("the upgrade makes a finished task of an unrecorded visit the note of its stop, and keeps an open one", {
-  tags: "ci",
-}, async () => {
+test("the upgrade makes a finished task of an unrecorded visit the note of its stop, and keeps an open one", async () => {
   const { roundId } = await makeRound("festival", "中秋慰问")
   const [personId, otherId] = [await idOf("周桂芳"), await idOf("新同志")]
   const task = { roundId, personId, ownerIds: [leaderId], dueDay: "2027-01-11" }

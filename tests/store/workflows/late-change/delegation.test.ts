@@ -1,4 +1,3 @@
-// @module-tag long
 import { beforeEach, expect, it } from "vitest"
 import { db, inTransaction } from "@/lib/platform/db"
 import { seatingSettings } from "@/lib/seating/schema"
@@ -87,7 +86,7 @@ it("seats a rostrum again whose order is that of the list", async () => {
   expect((await late.seats()).王伟).toBe(before.李龚)
 })
 
-it("knows no delegation of another event, and no change to one's own", { tags: "ci" }, async () => {
+it("knows no delegation of another event, and no change to one's own", async () => {
   const other = await db().group.findFirstOrThrow({ where: { eventId: { not: eventId } } })
   const foreign = late.asked({ what: "delegation", who: late.idOf("赵四"), groupId: other.id })
   expect((await late.confirm(foreign)).refusal.code).toBe("no_such_group")
