@@ -59,6 +59,8 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
   const typeCode = (edit: Partial<JoinDetails>): void => {
     const before = beforeTyping ?? details
     setBeforeTyping(before)
+    setPasted(null)
+    setDropped([])
     onChange(withTypedCodes(before, { ...details, ...edit }))
   }
   const change = (edit: Partial<JoinDetails>): void => {
@@ -90,6 +92,12 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     change(next)
   }
   const read = pasted === "tooLong" ? null : pasted
+  const choose = (joinUrl: string): void => {
+    if (!read) return
+    const chosen = readChosenInvitation(read.text, joinUrl, officeProfile().country)
+    setPasted({ ...read, details: chosen })
+    change(chosen)
+  }
   const taken = JOIN_FIELDS.filter((field) => read?.details[field] && read.details[field] === details[field])
   const choices = details.joinUrl ? [] : (read?.choices ?? [])
   const lost = choices.length > 0 ? [] : dropped.filter((field) => !details[field])
@@ -122,12 +130,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
         <fieldset className="m-0 grid min-w-0 gap-1 border-0 p-0 sm:col-span-2">
           <legend className="mb-1 p-0 text-sm">{t("choose")}</legend>
           {choices.slice(0, MOST_CHOICES).map((joinUrl) => (
-            <Button
-              key={joinUrl}
-              type="button"
-              className="min-w-0 justify-start"
-              onClick={() => change(readChosenInvitation(read?.text ?? "", joinUrl, officeProfile().country))}
-            >
+            <Button key={joinUrl} type="button" className="min-w-0 justify-start" onClick={() => choose(joinUrl)}>
               <span className="truncate">{joinUrl}</span>
             </Button>
           ))}

@@ -1,5 +1,5 @@
 import { LOCALES } from "../locale"
-import { JOIN_LIMITS, type JoinDetails } from "./details"
+import { digitsOf, JOIN_LIMITS, type JoinDetails } from "./details"
 import { replaceLinks } from "./links"
 import { VIDEO_SERVICES } from "./words"
 
@@ -42,8 +42,6 @@ const PHRASE_END = new RegExp(
   String.raw`[，。；]|(?:(?<=\d)[,;/]?|[,;.]) (?=(?:the )?${PASSCODE_WORDS})|[.,;](?<=(?:${PASSCODE_WORDS})${LINKING}(?:\d{3,20}|${CODE_IN_SENTENCE}).)(?: |$)|[.,;](?<=(?:${PASSCODE_WORDS}) is [a-z]{4,30}.) `,
   "iu",
 )
-
-export const digitsOf = (text: string): string => text.replace(/\D/g, "")
 
 /** A passcode may follow a link on its line. */
 const AFTER_LINK = new RegExp(String.raw`\0[,;]? ?(?=${PASSCODE_WORDS})`, "giu")

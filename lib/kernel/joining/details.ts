@@ -12,6 +12,8 @@ export const JOIN_LIMITS = {
   joinDialIn: 300,
 } as const satisfies Record<JoinField, number>
 
+export const digitsOf = (text: string): string => text.replace(/\D/g, "")
+
 export const pickJoinDetails = (source: SomeJoinDetails | null | undefined): JoinDetails => ({
   joinUrl: source?.joinUrl ?? "",
   joinNumber: source?.joinNumber ?? "",
@@ -69,6 +71,22 @@ export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit
     details.joinDialIn = withDialledPasscode(details.joinDialIn, before.joinPasscode ?? "", details.joinPasscode)
   return { ...details, joinUrl: withoutLinkPasscode(details.joinUrl) }
 }
+
+/** Another number is another meeting. A link or a dial-in line that has the old number gets the new one, and any other is dropped. */
+function withNumber(before: JoinDetails, joinNumber: string): JoinDetails {
+  const was = digitsOf(before.joinNumber)
+  const is = digitsOf(joinNumber)
+  if (!was || !is || was === is) return { ...before, joinNumber }
+  const find = (digits: string): RegExp => new RegExp(`(?<!\\d)${digits}(?!\\d)`)
+  const renumbered = (text: string): string => (find(was).test(text) ? text.replace(find(was), is) : "")
+  const joinUrl = find(is).test(before.joinUrl) ? before.joinUrl : withoutLinkPasscode(renumbered(before.joinUrl))
+  const joinDialIn = find(is).test(before.joinDialIn) ? before.joinDialIn : renumbered(before.joinDialIn)
+  return { ...before, joinNumber, joinUrl, joinDialIn }
+}
+
+/** `editJoinDetails`, where a new meeting ID without a link also changes the link and the dial-in line. */
+export const editWithNumber = (before: JoinDetails, edit: SomeJoinDetails): JoinDetails =>
+  editJoinDetails(edit.joinUrl === undefined ? withNumber(before, edit.joinNumber ?? before.joinNumber) : before, edit)
 
 /** What a notice says of different details: the meeting can now be joined online, no longer can, or is joined in another way. */
 export const joinNews = (before: SomeJoinDetails, after: SomeJoinDetails): "given" | "withdrawn" | "changed" =>

@@ -1,32 +1,8 @@
 // What typing and pasting do to the joining details in a form, so that all four stay those of one meeting.
 
-import { digitsOf } from "./codes"
-import {
-  editJoinDetails,
-  hasJoinDetails,
-  type JoinDetails,
-  type JoinField,
-  type SomeJoinDetails,
-  withoutLinkPasscode,
-} from "./details"
+import { digitsOf, editJoinDetails, editWithNumber, hasJoinDetails, type JoinDetails, type JoinField } from "./details"
 import { readInvitation } from "./invitation"
 import { classifyLink } from "./links"
-
-/** Another number is another meeting. A link or a dial-in line that has the old number gets the new one, and any other is dropped. */
-function withNumber(before: JoinDetails, joinNumber: string): JoinDetails {
-  const was = digitsOf(before.joinNumber)
-  const is = digitsOf(joinNumber)
-  if (!was || !is || was === is) return { ...before, joinNumber }
-  const find = (digits: string): RegExp => new RegExp(`(?<!\\d)${digits}(?!\\d)`)
-  const renumbered = (text: string): string => (find(was).test(text) ? text.replace(find(was), is) : "")
-  const joinUrl = find(is).test(before.joinUrl) ? before.joinUrl : withoutLinkPasscode(renumbered(before.joinUrl))
-  const joinDialIn = find(is).test(before.joinDialIn) ? before.joinDialIn : renumbered(before.joinDialIn)
-  return { ...before, joinNumber, joinUrl, joinDialIn }
-}
-
-/** `editJoinDetails`, where a new meeting ID without a link also changes the link and the dial-in line. */
-export const editWithNumber = (before: JoinDetails, edit: SomeJoinDetails): JoinDetails =>
-  editJoinDetails(edit.joinUrl === undefined ? withNumber(before, edit.joinNumber ?? before.joinNumber) : before, edit)
 
 /** The details once this meeting ID and passcode have been typed. */
 export const withTypedCodes = (

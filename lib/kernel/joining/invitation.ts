@@ -1,6 +1,15 @@
 import { phrases, withRemark } from "../listed"
-import { type Code, chooseCodes, digitsOf, findCodes, splitPhrases } from "./codes"
-import { canJoinOnline, JOIN_LIMITS, type JoinDetails, pickJoinDetails, type SomeJoinDetails } from "./details"
+import { type Code, chooseCodes, findCodes, splitPhrases } from "./codes"
+import {
+  canJoinOnline,
+  digitsOf,
+  editWithNumber,
+  JOIN_LIMITS,
+  type JoinDetails,
+  pickJoinDetails,
+  type SomeJoinDetails,
+  withoutLinkPasscode,
+} from "./details"
 import { findJottedPasscode, takeStrayCodes } from "./jotted"
 import { chooseJoinLinks, classifyLink, findLinks, replaceLinks } from "./links"
 import { findService, speaksOfOnline } from "./words"
@@ -14,15 +23,39 @@ export type Invitation = { readonly details: JoinDetails; readonly choices: read
 export function readInvitation(text: string, country = ""): Invitation {
   const links = chooseJoinLinks(findLinks(text))
   const [joinUrl = ""] = links.length === 1 ? links : []
-  const codes = findCodes(text.split(/\r\n?|\n/), links.join(" "))
-  const passcodes = codes.filter(({ kind }) => kind === "passcode")
-  return {
-    details: withService(
-      withFurtherCodes({ joinUrl, ...chooseCodes(codes, country) }, passcodes),
-      links.length > 0 ? "" : text,
-    ),
-    choices: joinUrl ? [] : links,
+  const lines = withoutFormerIssue(text.replace(/^[> ]+/gm, "").split(/\r\n?|\n/), joinUrl)
+  const codes = findCodes(lines, links.join(" "))
+  const read = (some: readonly Code[]): JoinDetails => {
+    const passcodes = some.filter(({ kind }) => kind === "passcode")
+    return withFurtherCodes({ joinUrl, ...chooseCodes(some, country) }, passcodes)
   }
+  const linkLine = joinUrl ? lines.findIndex((line) => findLinks(line).includes(joinUrl)) : 0
+  const above = chooseCodes(
+    codes.filter(({ line }) => line < linkLine),
+    country,
+  )
+  const details = withNewerCodes(read(codes.filter(({ line }) => line >= linkLine)), above) ?? read(codes)
+  const hasLink = joinUrl ? details.joinUrl !== "" : links.length > 0
+  return { details: withService(details, hasLink ? "" : text), choices: joinUrl ? [] : links }
+}
+
+/** An invitation that is sent again has the same link with another passcode in it. What follows the older link is quoted. */
+function withoutFormerIssue(lines: readonly string[], joinUrl: string): readonly string[] {
+  const bare = withoutLinkPasscode(joinUrl)
+  const isFormer = (link: string): boolean => ![joinUrl, bare].includes(link) && withoutLinkPasscode(link) === bare
+  const end = bare === joinUrl ? -1 : lines.findIndex((line) => findLinks(line).some(isFormer))
+  return end > 0 ? lines.slice(0, end) : lines
+}
+
+/** A reply stands above the invitation that it quotes. So codes `above` the link replace those that follow it. Null if they agree. */
+function withNewerCodes(quoted: JoinDetails, above: Omit<JoinDetails, "joinUrl">): JoinDetails | null {
+  const joinNumber = quoted.joinNumber || (/\/(\d{9,})(?:[/?#]|$)/.exec(quoted.joinUrl)?.[1] ?? "")
+  const differ = (a: string, b: string): boolean => a !== "" && b !== "" && a !== b
+  const { joinPasscode, joinDialIn } = above
+  const newer = { joinPasscode, ...(joinDialIn && { joinDialIn }) }
+  if (differ(digitsOf(above.joinNumber), digitsOf(joinNumber)))
+    return editWithNumber({ ...quoted, joinNumber }, { ...newer, joinNumber: above.joinNumber })
+  return differ(joinPasscode, quoted.joinPasscode) ? editWithNumber(quoted, newer) : null
 }
 
 /** Without a link, only its name says which app to open. It goes behind the number. */

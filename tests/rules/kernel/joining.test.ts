@@ -340,6 +340,32 @@ test.each(["Passcode: 408815", "Meeting ID: 841 0552 7396\nPasscode: 408815"])(
   },
 )
 
+const quoting = (reply: string, name: string, mark: string) =>
+  `${reply}\n\nOn Fri, 8 Jan 2027, Nora wrote:\n${sample(name).replace(/^/gm, mark)}`
+
+test.each(
+  ["zoom-17-numbers", "teams-with-dial-in", "tencent-two-links"].flatMap((name) => [
+    [name, ""],
+    [name, "> "],
+  ]),
+)("codes in a reply above %s, quoted with %j, count as if they were typed", (name, mark) => {
+  const old = detailsOf(name)
+  const replied = (reply: string) => readInvitation(quoting(reply, name, mark)).details
+  const codes = { joinNumber: "855 7700 6611", joinPasscode: "246810" }
+  expect(replied("Use my room instead:\nMeeting ID: 855 7700 6611\nPasscode: 246810")).toEqual({
+    ...withTypedCodes(old, codes),
+    joinNumber: expect.stringContaining(codes.joinNumber),
+  })
+  expect(JSON.stringify(replied("Meeting ID: 855 7700 6611"))).not.toContain(old.joinPasscode)
+  expect(replied("New passcode: 246810")).toEqual(editJoinDetails(old, { joinPasscode: "246810" }))
+  expect(replied(`As before, the passcode is ${old.joinPasscode}`)).toEqual(old)
+})
+
+test("an invitation that is sent again with a new passcode has nothing of the one that it quotes", () => {
+  const again = sample("zoom-17-numbers").replaceAll("602417", "990022").replaceAll("pwd=", "pwd=new")
+  expect(readInvitation(quoting(again, "zoom-17-numbers", "> "))).toEqual(readInvitation(again))
+})
+
 test("the link chosen in a reply has nothing of the invitation that it quotes", () => {
   const joinUrl = "https://us02web.zoom.us/j/89900011122?pwd=new.1"
   const reply = `Use this one instead: ${joinUrl}\n\n${sample("zoom-17-numbers")}`

@@ -1,6 +1,6 @@
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind } from "@/lib/core/imports/schema/list"
-import { digitsOf } from "@/lib/kernel/joining/codes"
+import { digitsOf } from "@/lib/kernel/joining/details"
 import { VIDEO_SERVICES } from "@/lib/kernel/joining/words"
 import { listed } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
