@@ -1,5 +1,10 @@
+import { hasDeclined } from "@/lib/core/guest-list/queries/attendees"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import type { ReplyFact } from "../schema"
+
+/** SQL condition: `answer` is on a waiting list. The choice of somebody who has declined only holds no place. */
+const WAITS = Prisma.sql`(answer."isWaiting" AND NOT ${hasDeclined(Prisma.sql`party.id`)})`
 
 /** All that stands in the reply of a link's holder, their guests and their partners. */
 export const loadReplyFacts = (participationId: string, tx: Tx = db()): Promise<ReplyFact[]> => tx.$queryRaw`
@@ -18,11 +23,11 @@ export const loadReplyFacts = (participationId: string, tx: Tx = db()): Promise<
     UNION ALL SELECT question.id, 'question', question.label, NULL, NULL, 'TEXT',
         string_agg(coalesce(option.label, answer.text), ', ' ORDER BY option.position, option.id)
       FROM "QuestionAnswer" answer JOIN "Question" question ON question.id = answer."questionId"
-      LEFT JOIN "QuestionOption" option ON option.id = answer."optionId" WHERE answer."participationId" = party.id AND NOT answer."isWaiting"
+      LEFT JOIN "QuestionOption" option ON option.id = answer."optionId" WHERE answer."participationId" = party.id AND NOT ${WAITS}
       GROUP BY question.id
     UNION ALL SELECT concat_ws(' ', option."questionId", option.id), 'question', option.label, NULL, NULL, 'WAITING', ''
       FROM "QuestionAnswer" answer JOIN "QuestionOption" option ON option.id = answer."optionId"
-      WHERE answer."participationId" = party.id AND answer."isWaiting"
+      WHERE answer."participationId" = party.id AND ${WAITS}
     UNION ALL SELECT 'diet', 'diet', '', NULL, NULL, 'TEXT', party.diet WHERE party.diet <> ''
     UNION ALL SELECT 'access', 'access', '', NULL, NULL, 'TEXT', party."accessNeeds" WHERE party."accessNeeds" <> '') fact
   ORDER BY party.who, fact.about, fact.key`

@@ -107,4 +107,6 @@ test("the owner of a link is not told that she has a place for which she waits, 
   }
   expect((await mailsFor("Tom Reed", () => choose("Tom Reed", "Maps"))).join()).not.toContain("Coins →")
   expect(await mailsFor("Ida Moss", () => answer("Ida Moss", { reply: "DECLINED" }))).toHaveLength(1)
+  const toChooser = await mailsFor("Ann Young", () => answer("Ann Young", { reply: "DECLINED" }))
+  expect(toChooser).toEqual([expect.not.stringContaining("waiting list")])
 })
