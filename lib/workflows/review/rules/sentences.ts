@@ -5,6 +5,7 @@ import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { minutesOrNull } from "@/lib/kernel/interval"
 import { hasSameJoinDetails, joinNews } from "@/lib/kernel/joining/details"
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, shortIsoDay, spanLabel } from "@/lib/kernel/zoned"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
@@ -71,6 +72,24 @@ function ofPerson(pair: PlanPair, id: string, name: string, { t }: Wording): str
   return t(`parts.person.${personVerb(pair, id)}`, { name })
 }
 
+/** Who has gained, and who has lost, a place on a meeting's stage. "none" for nobody. */
+function recastNames({ meetings, people }: PlanPair, id: string, locale: Locale): { added: string; removed: string } {
+  const onStage = (side: "was" | "is"): string[] => {
+    const { chair = [], speak = [] } = meetings[side].get(id) ?? {}
+    return [...new Set([...chair, ...speak])]
+  }
+  const onlyIn = (side: "was" | "is", other: "was" | "is"): string => {
+    const ids = onStage(side).filter((personId) => !onStage(other).includes(personId))
+    return (
+      listed(
+        ids.flatMap((personId) => people[side].get(personId)?.name ?? []),
+        locale,
+      ) || "none"
+    )
+  }
+  return { added: onlyIn("is", "was"), removed: onlyIn("was", "is") }
+}
+
 /** One part in a sentence. */
 export function describePart(pair: PlanPair, { kind, id }: Part, wording: Wording): string {
   const { t, locale } = wording
@@ -110,7 +129,7 @@ export function describePart(pair: PlanPair, { kind, id }: Part, wording: Wordin
       return from === to ? t("parts.details", { title: to }) : t("parts.renamed", { from, to })
     }
     case "roles":
-      return t("parts.roles", { title })
+      return t("parts.roles", { title, ...recastNames(pair, id, locale) })
     case "groups":
       return t("parts.groups")
   }

@@ -4,6 +4,7 @@ import { expect, test } from "vitest"
 import { loadDerivedMails, lockUnchanged } from "@/lib/core/notices/store/derived-mail"
 import { db, transaction } from "@/lib/platform/db"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
+import { listChanges } from "@/lib/workflows/review/queries/changes"
 import { previewInput } from "@/lib/workflows/review/schema"
 import { previewReview } from "@/lib/workflows/review/store/preview"
 import { conference, NOW } from "@/tests/store/core/guest-list/conference"
@@ -111,6 +112,8 @@ test("a session's chair and its other speaker hear of a new speaker, and the aud
   await forum.publish()
   await forum.send()
   await db().meetingScope.updateMany({ where: { participationId: former }, data: { participationId: next } })
+  const reviewed = await listChanges(await forum.event(), NOW, "en")
+  expect(JSON.stringify(reviewed)).toContain(`Keynote change. New: ${NAMES[3]}. No longer: ${NAMES[2]}`)
   await forum.publish()
   const sentence = `Keynote on 14 Jan: ${NAMES[3]} is speaking in place of ${NAMES[2]}.`
   expect((await forum.send()).map(({ to, text }) => [to, text.includes(sentence) || text])).toMatchObject([
