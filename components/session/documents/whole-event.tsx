@@ -13,6 +13,7 @@ type Props = {
   small: boolean
   assembly: Assembly
   offersAgenda: boolean
+  /** Badges and slips need the right to issue links. */
   offersBadges: boolean
   /** The papers of the programme that would have something on them. */
   programmePapers: readonly DocumentKind[]
@@ -59,10 +60,12 @@ export async function WholeEvent({
             <PrintLinks what={t(`kind.${kind}`)} opens={opens} links={[link(kind, t(`kind.${kind}`), "PDF")]} />
           </div>
         ))}
-        <div className="flex items-center gap-3">
-          <SheetPicture address={pictureOf("slips")} what={slips} />
-          <PrintLinks what={slips} opens={opens} links={[link("slips", slips, "PDF")]} />
-        </div>
+        {offersBadges ? (
+          <div className="flex items-center gap-3">
+            <SheetPicture address={pictureOf("slips")} what={slips} />
+            <PrintLinks what={slips} opens={opens} links={[link("slips", slips, "PDF")]} />
+          </div>
+        ) : null}
         {offersAgenda ? (
           <PrintLinks
             what={agenda}
@@ -71,7 +74,7 @@ export async function WholeEvent({
           />
         ) : null}
         {children}
-        <p className="m-0 w-full text-ink-2 text-sm">{t("desk.slipsArePrivate")}</p>
+        {offersBadges ? <p className="m-0 w-full text-ink-2 text-sm">{t("desk.slipsArePrivate")}</p> : null}
         {offersBadges ? <BadgeChoice eventId={eventId} assembly={assembly} /> : null}
       </div>
     </Panel>

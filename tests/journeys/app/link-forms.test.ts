@@ -43,7 +43,7 @@ test.each(Object.entries(LINK_KITS))(
     await page.context().setOffline(true)
     await fill(form, typed)
     await send()
-    await form.getByRole("alert").getByText("提交未成功，填写的内容已保留").waitFor()
+    await form.getByRole("alert").getByText("未能确认提交成功，填写的内容已保留").waitFor()
     expect([await shown(), await drafts()]).toEqual([text, 1])
 
     await page.context().setOffline(false)

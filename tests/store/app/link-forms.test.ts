@@ -85,7 +85,7 @@ test.each(Object.entries(LINK_KITS))(
   async (name, { form, typed, wrong, reason, button }) => {
     const address = addresses[name]
     const page = await pageAt(address)
-    expect(page).toMatch(/<script[^>]* data-failed="提交未成功[^>]* data-rare-font=/)
+    expect(page).toMatch(/<script[^>]* data-failed="未能确认提交成功[^>]* data-rare-font=/)
     // biome-ignore lint/suspicious/noThenProperty: the name of a button
     const good = { ...typed, ...(button && { then: button }) }
 

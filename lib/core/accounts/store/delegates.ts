@@ -4,6 +4,7 @@ import { readerLocale } from "@/lib/kernel/office-profile"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
 import { OWN_ROLES } from "../queries/own-roles"
+import { MAY_JOIN_ONLINE } from "../queries/slips"
 import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
 import { type LinkKind, type LinkMode, type LinkTopic, linkMay } from "../schema/link-rights"
 
@@ -67,14 +68,14 @@ export async function delegateByToken(
 
 /**
  * Records that the holder read a page of these links as it stood at `shownAt`: at once after a new notice, otherwise once an hour.
- * A slip's page does not say how to join, so it does not count for somebody who attends online.
+ * A slip's page does not say how to join, so it does not count for somebody who may need that.
  */
 export function noteLinksOpened(tokens: readonly string[], shownAt: Date): Promise<number> {
   const hashes = tokens.map((token) => linkTokenHash(token))
   return db().$executeRaw`
     ${PREPARED} UPDATE "PersonalLink" link SET "lastOpenedAt" = greatest("lastOpenedAt", ${shownAt})
     WHERE ("tokenHash" = ANY(${hashes}) OR "slipHash" = ANY(${hashes})
-        AND NOT (SELECT "attendsOnline" FROM "Participation" WHERE id = link."participationId"))
+        AND NOT (SELECT ${MAY_JOIN_ONLINE} FROM "Participation" place WHERE id = link."participationId"))
       AND ("lastOpenedAt" IS NULL OR "lastOpenedAt" < ${new Date(shownAt.getTime() - OPENED_AGAIN_AFTER_MS)} OR EXISTS (
         SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
         WHERE r."participationId" = link."participationId" AND n."createdAt" > link."lastOpenedAt"))`

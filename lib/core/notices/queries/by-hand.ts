@@ -1,4 +1,5 @@
 import { subDays } from "date-fns"
+import { hasOnlySlip } from "@/lib/core/accounts/queries/slips"
 import { EVENT_END } from "@/lib/core/people/queries/past-details"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -55,6 +56,9 @@ const IS_DESK_ABSENCE = Prisma.sql`(said.answer <> 'ATTEND' AND e.kind <> 'meeti
   AND EXISTS (SELECT FROM "LateChange" WHERE "eventId" = e.id AND record->>'presenceId' = said.id
     AND record->>'bar' IS NULL AND NOT record @> '{"wasRequest": true}'))`
 
+/** SQL condition: message `m` is about the plan, and what its reader has seen or answered may lack the joining details. */
+export const LACKS_JOINING = Prisma.sql`(m.kind = 'notice' AND ${hasOnlySlip(Prisma.sql`m."createdAt"`)})`
+
 /** SQL: the first sign since message `m` that its reader knows. A later notice about the plan serves for an earlier one and for the invitation to reply, and a successor for its paper. */
 const KNOWN = Prisma.sql`
   SELECT m.how, m."toldAt" AS at, CASE m.how WHEN 'page' THEN 1 ELSE 0 END AS nth WHERE m."toldAt" IS NOT NULL
@@ -62,11 +66,12 @@ const KNOWN = Prisma.sql`
     FROM "NoticeRecipient" r JOIN "Notice" later ON later.id = r."noticeId"
     WHERE r."participationId" = place.id AND (later.id IN (n.id, successor.id)
         OR later.kind = 'PUBLISHED' AND (m.kind = 'invite' OR n.kind = 'PUBLISHED' AND later.id > n.id))
-      AND (r."readAt" >= m."createdAt" OR m.kind = 'notice' AND m.failure IS NULL AND r."mailedAt" >= m."createdAt"
+      AND (r."readAt" >= m."createdAt" AND NOT (later.kind = 'PUBLISHED' AND ${LACKS_JOINING}) OR m.kind = 'notice' AND m.failure IS NULL AND r."mailedAt" >= m."createdAt"
         OR later.id IS DISTINCT FROM n.id AND r."mailedAt" >= m."createdAt")
   UNION ALL SELECT 'receipt', said."saidAt", 1 FROM "Presence" said, "NoticeRecipient" r
     WHERE r."noticeId" = n.id AND r."participationId" = place.id AND ${saidAbout}
       AND said."saidAt" > greatest(m."createdAt", (m.words->>'unheardAt')::timestamptz) AND NOT ${IS_DESK_ABSENCE}
+      AND NOT (n.kind = 'PUBLISHED' AND said.answer = 'ATTEND' AND ${LACKS_JOINING})
   ORDER BY 3, 2 LIMIT 1`
 
 /** SQL condition: message `m` has yet to be passed on. */

@@ -3,7 +3,7 @@ import type { z } from "zod"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { storable } from "@/lib/kernel/storable"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
-import { isNews } from "../queries/by-hand"
+import { isNews, LACKS_JOINING } from "../queries/by-hand"
 import { IS_SAID_ON_HOME } from "../queries/news-lines"
 import type { handWords } from "../schema/by-hand"
 import { isFree } from "./take"
@@ -71,7 +71,8 @@ export const noteHomeSeen = (participationIds: readonly string[], now: Date): Pr
   db().$executeRaw`
     ${PREPARED} UPDATE "HandMessage" m SET "toldAt" = ${now}, how = 'page'
     WHERE "participationId" = ANY(${participationIds}) AND "toldAt" IS NULL AND "createdAt" <= ${now}
-      AND (kind = 'notice' OR ${isNews(now)})`
+      AND (kind = 'notice' OR ${isNews(now)})
+      AND NOT (SELECT ${LACKS_JOINING} FROM "Participation" place WHERE id = m."participationId")`
 
 /** 已知悉 for the messages that the home has shown. One that came since then stays. */
 export const putNewsAway = (participationId: string): Promise<unknown> =>

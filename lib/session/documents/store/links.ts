@@ -38,7 +38,7 @@ export async function handOutLinks(
   const dead = await deadAmong(receipts.map((row) => row.participationId))
   const wanted = receipts.filter((row) => (who === "all" || row.reach === "none") && !dead.has(row.participationId))
   const ids = wanted.map((row) => row.participationId)
-  const links = await linkTokensFor(actor, eventId, ids)
+  const links = await linkTokensFor(actor, eventId, ids, { forSlips: format !== "xlsx" })
   if (!links.ok) return links
   if (wanted.length === 0) return refuse({ code: "nobody_left" })
   const addresses = new Map(links.value.map((link) => [link.participationId, `${origin}${link.path}`]))

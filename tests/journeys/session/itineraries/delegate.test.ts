@@ -121,7 +121,7 @@ test("a post that does not arrive says so in its form, keeps what was typed, and
   await form.getByRole("button", { name: "提交" }).click()
   await form
     .getByRole("alert")
-    .getByText(/提交未成功，填写的内容已保留/)
+    .getByText(/未能确认提交成功，填写的内容已保留/)
     .waitFor()
   expect(await form.getByLabel("请假原因").inputValue()).toBe("出差")
   await axe(page)

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
+import { takeSeen } from "@/app/_link/home/seen"
 import { GET as feed } from "@/app/feeds/[token]/calendar.ics/route"
+import { takeForm } from "@/app/p/[link]/forms/take-form"
 import { createFeedLink } from "@/lib/core/accounts/store/feed-links"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { eventFor } from "@/lib/core/events/queries/access"
@@ -142,6 +144,36 @@ test("a first notice in a group does not count as telling somebody who joins onl
   )
   expect(toldAlone.map(({ name }) => name)).toEqual(["王伟"])
   expect(lines.map(({ news }) => news.opening.forGroup).join()).not.toContain("369147")
+})
+
+test("a yes on a slip's page counts as told in the room, and online only once the own link is opened", async () => {
+  vi.stubEnv("SMTP_URL", "")
+  await change(session.opening, { joinNumber: "612 334 908", joinPasscode: "369147" })
+  await setOnline("王伟", true)
+  await db().seatAssignment.deleteMany({ where: { participationId: session.people.王伟 } })
+  await published(session)
+  const later = new Date(NOW.getTime() + 60_000)
+  vi.spyOn(clock, "now").mockReturnValue(later)
+  const waiting = async () => (await waitingLines(later)).map(({ name }) => name)
+  const visit = async (name: string, forSlips: boolean) => {
+    const participationId = session.people[name]
+    const [{ path }] = accepted(
+      await linkTokensFor(session.organiser, session.eventId, [participationId], { forSlips }),
+    )
+    const request = (body = "") => new Request(new URL(path, "http://localhost"), { method: "POST", body })
+    await takeSeen(path, request("age=0&tab=home"))
+    const { id: recipientId } = await db().noticeRecipient.findFirstOrThrow({ where: { participationId } })
+    const fields = async () => ({ recipientId, answer: "ATTEND", version: "1" })
+    await takeForm(request(), { link: path.slice("/p/".length), form: "answer" }, fields)
+    expect(await db().presence.count({ where: { participationId, answer: "ATTEND", endedAt: null } })).toBe(1)
+  }
+  expect(await waiting()).toEqual(expect.arrayContaining(["王伟", "李龚"]))
+  await visit("王伟", true)
+  await visit("李龚", true)
+  expect(await waiting()).toContain("王伟")
+  expect(await waiting()).not.toContain("李龚")
+  await visit("王伟", false)
+  expect(await waiting()).not.toContain("王伟")
 })
 
 test("a text for the group tells those in the room of a new passcode, and does not have it", async () => {

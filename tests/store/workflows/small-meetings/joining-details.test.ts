@@ -122,36 +122,39 @@ test("no paper, export or audit entry has them", async () => {
   expect(addresses.filter((_, at) => secretsIn(texts[at]).length > 0)).toEqual([])
 })
 
-test("a slip's code opens every page of its holder without them, passes the door, and ends with the link", async () => {
-  await sent.deliver()
-  await sent.edit({ joinPasscode: "602418" })
-  const { eventId, meetingId } = sent
-  const { id } = await sent.placeOf("丁一")
-  await signIn(sent.admin)
-  const drawn = vi.spyOn(QRCode, "toString")
-  await read(`/api/events/${eventId}/documents/slips`)
-  jar.clear()
-  const paths = drawn.mock.calls.map(([address]) => new URL(address).pathname)
-  const holders = await Promise.all(paths.map((path) => delegateByToken(path.slice("/p/".length))))
-  const slip = paths[holders.findIndex(({ participationId }) => participationId === id)]
+test.each(["slips", "links?who=all"])(
+  "a code on the paper %s opens its holder's pages without them, passes the door, and ends with the link",
+  async (paper) => {
+    await sent.deliver()
+    await sent.edit({ joinPasscode: "602418" })
+    const { eventId, meetingId } = sent
+    const { id } = await sent.placeOf("丁一")
+    await signIn(sent.admin)
+    const drawn = vi.spyOn(QRCode, "toString").mockClear()
+    await read(`/api/events/${eventId}/documents/${paper}`)
+    jar.clear()
+    const paths = drawn.mock.calls.map(([address]) => new URL(address).pathname)
+    const holders = await Promise.all(paths.map((path) => delegateByToken(path.slice("/p/".length))))
+    const slip = paths[holders.findIndex(({ participationId }) => participationId === id)]
 
-  const routes = await discoverRoutes((path) => /^\/p\/\[link\](\/[^[]+)?$/.test(path))
-  const pages = routes.filter(({ method }) => method === "GET").map(({ path }) => path.replace("/p/[link]", slip))
-  const texts = []
-  for (const page of [...pages, ...["schedule", "notices", "me"].map((tab) => `${slip}?tab=${tab}`)])
-    texts.push((await read(page)).replaceAll("\r\n ", ""))
-  for (const { id: recipientId } of await db().noticeRecipient.findMany({ where: { participationId: id } }))
-    texts.push(
-      renderToStaticMarkup(await NoticePage({ params: Promise.resolve({ link: slip.slice(3), recipientId }) })),
-    )
-  expect(texts.filter((text) => text.includes("扫凭条打开的页面不显示入会方式")).length).toBeGreaterThan(2)
-  expect([secretsIn(texts.join()), texts.join().includes("602418")]).toEqual([[], false])
+    const routes = await discoverRoutes((path) => /^\/p\/\[link\](\/[^[]+)?$/.test(path))
+    const pages = routes.filter(({ method }) => method === "GET").map(({ path }) => path.replace("/p/[link]", slip))
+    const texts = []
+    for (const page of [...pages, ...["schedule", "notices", "me"].map((tab) => `${slip}?tab=${tab}`)])
+      texts.push((await read(page)).replaceAll("\r\n ", ""))
+    for (const { id: recipientId } of await db().noticeRecipient.findMany({ where: { participationId: id } }))
+      texts.push(
+        renderToStaticMarkup(await NoticePage({ params: Promise.resolve({ link: slip.slice(3), recipientId }) })),
+      )
+    expect(texts.filter((text) => text.includes("不显示入会方式")).length).toBeGreaterThan(2)
+    expect([secretsIn(texts.join()), texts.join().includes("602418")]).toEqual([[], false])
 
-  const { index } = await currentRoll({ eventId, meetingId }, clock.now())
-  expect(Object.keys(index.codes)).toEqual(expect.arrayContaining(paths.map(codeDigest)))
-  await revokeLink(sent.admin, eventId, id)
-  expect(await delegateByToken(slip.slice(3))).toBeNull()
-})
+    const { index } = await currentRoll({ eventId, meetingId }, clock.now())
+    expect(Object.keys(index.codes)).toEqual(expect.arrayContaining(paths.map(codeDigest)))
+    await revokeLink(sent.admin, eventId, id)
+    expect(await delegateByToken(slip.slice(3))).toBeNull()
+  },
+)
 
 test("a clerk reads them in the notice and in a copy only if she sends notices or edits meetings", async () => {
   const clerk = await makeUser("clerk", "CLERK", { eventId: sent.eventId })
