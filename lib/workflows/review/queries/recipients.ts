@@ -42,8 +42,8 @@ export async function differsOnlyByReplies(
   { beyondPlan }: Recipients,
   { sent, toCall }: Addressees,
 ): Promise<boolean> {
-  const told = new Map([...sent, ...toCall]).values()
-  const differing = [...surplus(beyondPlan, shown.beyondPlan), ...surplus(shown.beyondPlan, told)]
+  const names = new Map([...sent, ...toCall]).values()
+  const differing = [...surplus(beyondPlan, shown.beyondPlan), ...surplus(shown.beyondPlan, names)]
   if (differing.length === 0) return true
   const repliers = await tx.$queryRaw<{ name: string }[]>`
     SELECT DISTINCT "actorName" AS name FROM "AuditEntry"
