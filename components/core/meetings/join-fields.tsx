@@ -1,6 +1,6 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { type Translator, useTranslations } from "next-intl"
 import { type ClipboardEvent, type ReactElement, useEffect, useRef, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
@@ -16,8 +16,8 @@ import {
   type SomeJoinDetails,
   withoutLinkPasscode,
 } from "@/lib/kernel/joining/details"
-import { readChosenInvitation, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
-import { type Invitation, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
+import { readChosenInvitation, readPasted, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
+import { type Invitation, LONGEST_INVITATION } from "@/lib/kernel/joining/invitation"
 import { classifyLink } from "@/lib/kernel/joining/links"
 import { officeProfile } from "@/lib/kernel/office-profile"
 
@@ -38,6 +38,27 @@ function readClipboard({ clipboardData }: ClipboardEvent): string {
   const html = new DOMParser().parseFromString(clipboardData.getData("text/html"), "text/html")
   const links = [...html.querySelectorAll("a[href^='http']")].map((link) => link.getAttribute("href"))
   return [clipboardData.getData("text"), ...links].join("\n")
+}
+
+type Choice = { readonly label: string; readonly read: () => JoinDetails }
+
+/** What a pasted text may mean: each of its links, or its invitation with and without a correction. */
+function choicesOf(
+  { text, details, choices, corrections }: Invitation & { text: string },
+  t: Translator<"joining">,
+): Choice[] {
+  if (corrections.length === 0)
+    return choices
+      .slice(0, MOST_CHOICES)
+      .map((joinUrl) => ({ label: joinUrl, read: () => readChosenInvitation(text, joinUrl, officeProfile().country) }))
+  return [...corrections, details].map((version) => ({
+    label: t("codes", {
+      number: version.joinNumber || "none",
+      passcode: version.joinPasscode || "none",
+      isQuoted: String(version === details),
+    }),
+    read: () => version,
+  }))
 }
 
 /** The link to join a meeting and, once it has one, its number, passcode and dial-in line. A pasted invitation fills them all. */
@@ -75,7 +96,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
 
   const takeInvitation = (event: ClipboardEvent): void => {
     const text = readClipboard(event)
-    const invitation = text.length > LONGEST_INVITATION ? "tooLong" : readInvitation(text, officeProfile().country)
+    const invitation = text.length > LONGEST_INVITATION ? "tooLong" : readPasted(text, details, officeProfile().country)
     const isPlain = !/\s/.test(event.clipboardData.getData("text").trim())
     // A part of a link, or one that is known not to open a meeting, is pasted as it is.
     if (isPlain && (invitation === "tooLong" || !canJoinOnline(invitation.details))) {
@@ -85,21 +106,19 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     event.preventDefault()
     setPasted(invitation === "tooLong" ? invitation : { ...invitation, text })
     if (invitation === "tooLong" || !(hasJoinDetails(invitation.details) || invitation.choices.length > 0)) return
-    const next =
-      invitation.choices.length > 0 ? pickJoinDetails(null) : withPasted(details, linked.current, invitation.details)
+    const asks = invitation.choices.length + invitation.corrections.length > 0
+    const next = asks ? pickJoinDetails(null) : withPasted(details, linked.current, invitation.details)
     linked.current = next
     setDropped(JOIN_FIELDS.filter((field) => details[field]))
     change(next)
   }
   const read = pasted === "tooLong" ? null : pasted
-  const choose = (joinUrl: string): void => {
-    if (!read) return
-    const chosen = readChosenInvitation(read.text, joinUrl, officeProfile().country)
-    setPasted({ ...read, details: chosen })
+  const choose = (chosen: JoinDetails): void => {
+    if (read) setPasted({ ...read, details: chosen, choices: [], corrections: [], hasRemarkOnCodes: false })
     change(chosen)
   }
   const taken = JOIN_FIELDS.filter((field) => read?.details[field] && read.details[field] === details[field])
-  const choices = details.joinUrl ? [] : (read?.choices ?? [])
+  const choices = read && !details.joinUrl ? choicesOf(read, t) : []
   const lost = choices.length > 0 ? [] : dropped.filter((field) => !details[field])
   const named = (fields: readonly JoinField[]): string => fields.map((field) => t(`fields.${field}`)).join(" · ")
   const findError = (): string | undefined => {
@@ -128,10 +147,15 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       />
       {choices.length > 0 ? (
         <fieldset className="m-0 grid min-w-0 gap-1 border-0 p-0 sm:col-span-2">
-          <legend className="mb-1 p-0 text-sm">{t("choose")}</legend>
-          {choices.slice(0, MOST_CHOICES).map((joinUrl) => (
-            <Button key={joinUrl} type="button" className="min-w-0 justify-start" onClick={() => choose(joinUrl)}>
-              <span className="truncate">{joinUrl}</span>
+          <legend className="mb-1 p-0 text-sm">{t(read?.corrections.length ? "chooseCodes" : "choose")}</legend>
+          {choices.map(({ label, read: readChoice }) => (
+            <Button
+              key={label}
+              type="button"
+              className="h-auto min-w-0 justify-start py-1"
+              onClick={() => choose(readChoice())}
+            >
+              <span className="line-clamp-2 whitespace-normal text-left [overflow-wrap:anywhere]">{label}</span>
             </Button>
           ))}
         </fieldset>
@@ -153,6 +177,9 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       ) : null}
       <p role="status" className="m-0 text-pine text-sm empty:hidden sm:col-span-2">
         {taken.some((field) => field !== "joinUrl") ? t("taken", { fields: named(taken) }) : null}
+        {read?.hasRemarkOnCodes && choices.length === 0 ? (
+          <span className="block text-seal">{t("checkCodes")}</span>
+        ) : null}
         {lost.length > 0 ? <span className="block text-seal">{t("dropped", { fields: named(lost) })}</span> : null}
       </p>
     </div>

@@ -1,7 +1,8 @@
 // What typing and pasting do to the joining details in a form, so that all four stay those of one meeting.
 
+import { findCorrections } from "./corrections"
 import { digitsOf, editJoinDetails, editWithNumber, hasJoinDetails, type JoinDetails, type JoinField } from "./details"
-import { readInvitation } from "./invitation"
+import { type Invitation, readInvitation } from "./invitation"
 import { classifyLink } from "./links"
 
 /** The details once this meeting ID and passcode have been typed. */
@@ -32,6 +33,14 @@ export function withPasted(present: JoinDetails, linked: JoinDetails, pasted: Jo
   return isSameMeeting && present.joinUrl && codes.joinPasscode && !codes.joinDialIn
     ? editJoinDetails(present, { joinPasscode: codes.joinPasscode })
     : pasted
+}
+
+/** Reads a pasted text. One without details of its own may be a reply that corrects the `present` ones. */
+export function readPasted(text: string, present: JoinDetails, country: string): Invitation {
+  const invitation = readInvitation(text, country)
+  if (hasJoinDetails(invitation.details) || invitation.choices.length > 0) return invitation
+  const corrections = findCorrections(present, text.split(/\r\n?|\n/), [])
+  return corrections.length > 0 ? { ...invitation, details: present, corrections } : invitation
 }
 
 /** The details for one of a text's links. Where it has the invitations of several meetings, those are the ones below that link. */

@@ -1,9 +1,9 @@
 import { phrases, withRemark } from "../listed"
 import { type Code, chooseCodes, findCodes, splitPhrases } from "./codes"
+import { findCorrections, linesAboutCodes } from "./corrections"
 import {
   canJoinOnline,
   digitsOf,
-  editWithNumber,
   JOIN_LIMITS,
   type JoinDetails,
   pickJoinDetails,
@@ -16,8 +16,15 @@ import { findService, speaksOfOnline } from "./words"
 
 export const LONGEST_INVITATION = 20_000
 
-/** `choices`: the links of which any may be the one to join. `joinUrl` is then empty. */
-export type Invitation = { readonly details: JoinDetails; readonly choices: readonly string[] }
+export type Invitation = {
+  readonly details: JoinDetails
+  /** The links of which any may be the one to join. `joinUrl` is then empty. */
+  readonly choices: readonly string[]
+  /** What the details may have become by a reply above the invitation. */
+  readonly corrections: readonly JoinDetails[]
+  /** The text above the invitation speaks of its meeting ID or passcode. */
+  readonly hasRemarkOnCodes: boolean
+}
 
 /** Reads the invitation that a video service writes. Callers keep it within LONGEST_INVITATION. A number in `country` is preferred. */
 export function readInvitation(text: string, country = ""): Invitation {
@@ -30,13 +37,20 @@ export function readInvitation(text: string, country = ""): Invitation {
     return withFurtherCodes({ joinUrl, ...chooseCodes(some, country) }, passcodes)
   }
   const linkLine = joinUrl ? lines.findIndex((line) => findLinks(line).includes(joinUrl)) : 0
-  const above = chooseCodes(
+  const quoted = read(codes.filter(({ line }) => line >= linkLine))
+  const reply = lines.slice(0, Math.max(0, linkLine))
+  const corrections = findCorrections(
+    quoted,
+    reply,
     codes.filter(({ line }) => line < linkLine),
-    country,
   )
-  const details = withNewerCodes(read(codes.filter(({ line }) => line >= linkLine)), above) ?? read(codes)
-  const hasLink = joinUrl ? details.joinUrl !== "" : links.length > 0
-  return { details: withService(details, hasLink ? "" : text), choices: joinUrl ? [] : links }
+  const details = withService(corrections.length > 0 ? quoted : read(codes), links.length > 0 ? "" : text)
+  return {
+    details,
+    choices: joinUrl ? [] : links,
+    corrections: corrections.map((corrected) => withService(corrected, corrected.joinUrl ? "" : text)),
+    hasRemarkOnCodes: quoted.joinNumber !== "" && linesAboutCodes(reply).length > 0,
+  }
 }
 
 /** An invitation that is sent again has the same link with another passcode in it. What follows the older link is quoted. */
@@ -45,17 +59,6 @@ function withoutFormerIssue(lines: readonly string[], joinUrl: string): readonly
   const isFormer = (link: string): boolean => ![joinUrl, bare].includes(link) && withoutLinkPasscode(link) === bare
   const end = bare === joinUrl ? -1 : lines.findIndex((line) => findLinks(line).some(isFormer))
   return end > 0 ? lines.slice(0, end) : lines
-}
-
-/** A reply stands above the invitation that it quotes. So codes `above` the link replace those that follow it. Null if they agree. */
-function withNewerCodes(quoted: JoinDetails, above: Omit<JoinDetails, "joinUrl">): JoinDetails | null {
-  const joinNumber = quoted.joinNumber || (/\/(\d{9,})(?:[/?#]|$)/.exec(quoted.joinUrl)?.[1] ?? "")
-  const differ = (a: string, b: string): boolean => a !== "" && b !== "" && a !== b
-  const { joinPasscode, joinDialIn } = above
-  const newer = { joinPasscode, ...(joinDialIn && { joinDialIn }) }
-  if (differ(digitsOf(above.joinNumber), digitsOf(joinNumber)))
-    return editWithNumber({ ...quoted, joinNumber }, { ...newer, joinNumber: above.joinNumber })
-  return differ(joinPasscode, quoted.joinPasscode) ? editWithNumber(quoted, newer) : null
 }
 
 /** Without a link, only its name says which app to open. It goes behind the number. */

@@ -3,7 +3,7 @@ import path from "node:path"
 import { expect, test } from "vitest"
 import { dialAddress } from "@/lib/kernel/joining/codes"
 import { editJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
-import { readChosenInvitation, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
+import { readChosenInvitation, readPasted, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
 import { extractJoinDetails, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { collectMovedDetails, withMovedDetails } from "@/lib/kernel/joining/upgrade"
 import { growsTooFast } from "@/tests/support/growth"
@@ -343,22 +343,69 @@ test.each(["Passcode: 408815", "Meeting ID: 841 0552 7396\nPasscode: 408815"])(
 const quoting = (reply: string, name: string, mark: string) =>
   `${reply}\n\nOn Fri, 8 Jan 2027, Nora wrote:\n${sample(name).replace(/^/gm, mark)}`
 
+const REPLIES = [
+  ["Use my room instead:\nMeeting ID: 855 7700 6611\nPasscode: 246810", [["855 7700 6611", "246810"]]],
+  [
+    "会议号改为555-108-776，密码不变",
+    [
+      ["555-108-776", "OLD"],
+      ["555-108-776", ""],
+    ],
+  ],
+  [
+    "Please use meeting ID 271 999 000 111 instead",
+    [
+      ["271 999 000 111", "OLD"],
+      ["271 999 000 111", ""],
+    ],
+  ],
+  ["New passcode: 246810", [["OLD", "246810"]]],
+  ["The passcode should be 448812. See you at 14:30 on 12/03/2027.", [["OLD", "448812"]]],
+  ["Passcode changed from OLD to 448812", [["OLD", "448812"]]],
+  ["The passcode is not OLD, it is aB3k9x.", [["OLD", "aB3k9x"]]],
+  ["密码错了，应该是902211", [["OLD", "902211"]]],
+  ["The new passcode:\n\n448812", [["OLD", "448812"]]],
+  ["Thanks, the passcode is correct. See you then.", [["OLD", "correct"]]],
+  ["As before, the passcode is OLD", []],
+  ["See you in room 2041.\nNora, +44 20 7946 0018", []],
+]
+
 test.each(
   ["zoom-17-numbers", "teams-with-dial-in", "tencent-two-links"].flatMap((name) => [
     [name, ""],
     [name, "> "],
   ]),
-)("codes in a reply above %s, quoted with %j, count as if they were typed", (name, mark) => {
+)("codes in a reply above %s, quoted with %j, are offered as if typed and never taken unasked", (name, mark) => {
   const old = detailsOf(name)
-  const replied = (reply: string) => readInvitation(quoting(reply, name, mark)).details
-  const codes = { joinNumber: "855 7700 6611", joinPasscode: "246810" }
-  expect(replied("Use my room instead:\nMeeting ID: 855 7700 6611\nPasscode: 246810")).toEqual({
-    ...withTypedCodes(old, codes),
-    joinNumber: expect.stringContaining(codes.joinNumber),
+  for (const [reply, offered] of REPLIES) {
+    const { details, corrections } = readInvitation(quoting(reply.replace("OLD", old.joinPasscode), name, mark))
+    const typed = offered.map(([number, passcode]) => {
+      const joinNumber = number.replace("OLD", old.joinNumber)
+      const joinPasscode = passcode.replace("OLD", old.joinPasscode)
+      return { ...withTypedCodes(old, { joinNumber, joinPasscode }), joinNumber: expect.stringContaining(joinNumber) }
+    })
+    expect({ details, corrections }, reply).toEqual({ details: old, corrections: typed })
+  }
+})
+
+test("a reply that is pasted alone offers to correct the details in the form", () => {
+  const zoom = detailsOf("zoom-17-numbers")
+  expect(readPasted("密码错了，应该是902211", zoom, "")).toMatchObject({
+    details: zoom,
+    corrections: [editJoinDetails(zoom, { joinPasscode: "902211" })],
   })
-  expect(JSON.stringify(replied("Meeting ID: 855 7700 6611"))).not.toContain(old.joinPasscode)
-  expect(replied("New passcode: 246810")).toEqual(editJoinDetails(old, { joinPasscode: "246810" }))
-  expect(replied(`As before, the passcode is ${old.joinPasscode}`)).toEqual(old)
+})
+
+test("a reply that speaks of the passcode in words alone is pointed out, and no service's own text is", () => {
+  const names = [
+    "zoom-17-numbers",
+    "teams-with-dial-in",
+    "teams-without-dial-in",
+    "meet-with-phone",
+    "tencent-two-links",
+  ]
+  const texts = [quoting("The passcode should be bluebell", names[0], ""), ...names.map(sample)]
+  expect(texts.map((text) => readInvitation(text).hasRemarkOnCodes)).toEqual([true, ...names.map(() => false)])
 })
 
 test("an invitation that is sent again with a new passcode has nothing of the one that it quotes", () => {

@@ -62,6 +62,15 @@ test("a pasted invitation fills the joining details, also from the remarks, and 
   await paste(link, "https://meeting.tencent.com/dm/Ab3XyZ9kLmNo")
   expect(await passcode.inputValue()).toBe("2468")
 
+  await paste(link, `The passcode should be 448812\n\n${invitation("zoom-17-numbers")}`)
+  await seeText(page, "Passcode 602417 (as in the invitation)")
+  await lookAt(page, "joining-correction")
+  await page.getByRole("button", { name: "Passcode 448812" }).press("Enter")
+  expect([await link.inputValue(), await passcode.inputValue()]).toEqual([
+    "https://us02web.zoom.us/j/84105527396",
+    "448812",
+  ])
+
   await paste(link, invitation("teams-with-dial-in"))
   await seeText(page, "Taken from the invitation: Link to join online · Meeting ID · Passcode · By phone")
   await lookAt(page, "joining-form")

@@ -1,0 +1,50 @@
+// A reply may correct the invitation that it quotes, in any words. Its codes are therefore offered as choices, and never taken unasked.
+
+import { type Code, NAMES_CODE } from "./codes"
+import { digitsOf, editWithNumber, type JoinDetails } from "./details"
+import { replaceLinks } from "./links"
+
+const MEETING_NUMBER = /(?<![\d+])\d(?:[ -]?\d){8,14}(?!\d)/g
+/** Letters and digits with at least one digit, which are no year and no part of a time or a date. */
+const PASSCODE = /(?<![a-z\d]|\d[:/.-])(?!20\d\d\b)(?=[a-z]{0,19}\d)[a-z\d]{4,20}(?![a-z\d]|[:/.-]\d)/gi
+const MOST_OF_A_KIND = 3
+
+/** The lines that speak of a meeting ID or a passcode, and those that such a line leads to with a colon. */
+export const linesAboutCodes = (lines: readonly string[]): string[] =>
+  lines
+    .map((line) => replaceLinks(line, " ").trim())
+    .filter((line) => line !== "")
+    .filter(
+      (line, at, all) =>
+        NAMES_CODE.test(line) || (/[:：]$/.test(all[at - 1] ?? "") && NAMES_CODE.test(all[at - 1] ?? "")),
+    )
+
+/** The details that `quoted` would have with the other codes in the `reply` above it. `labelled`: those that the reply names plainly. */
+export function findCorrections(
+  quoted: JoinDetails,
+  reply: readonly string[],
+  labelled: readonly Code[],
+): JoinDetails[] {
+  const text = linesAboutCodes(reply).join("\n")
+  const quotedNumber = quoted.joinNumber || (/\/(\d{9,})(?:[/?#]|$)/.exec(quoted.joinUrl)?.[1] ?? "")
+  const others = (kind: Code["kind"], found: string[] | null, isKnown: (value: string) => boolean): string[] => {
+    const values = [...labelled.filter((code) => code.kind === kind).map(({ value }) => value), ...(found ?? [])]
+    return [...new Set(values)].filter((value) => !isKnown(value)).slice(0, MOST_OF_A_KIND)
+  }
+  const numbers = quotedNumber
+    ? others("number", text.match(MEETING_NUMBER), (value) => digitsOf(value) === digitsOf(quotedNumber))
+    : []
+  const passcodes =
+    quoted.joinPasscode || numbers.length > 0
+      ? others("passcode", text.replace(MEETING_NUMBER, " ").match(PASSCODE), (value) =>
+          quoted.joinPasscode.includes(value),
+        )
+      : []
+  if (numbers.length === 0) return passcodes.map((joinPasscode) => editWithNumber(quoted, { joinPasscode }))
+  const withEach = passcodes.length > 0 ? passcodes : [...new Set([quoted.joinPasscode, ""])]
+  return numbers.flatMap((joinNumber) =>
+    withEach.map((joinPasscode) =>
+      editWithNumber({ ...quoted, joinNumber: quotedNumber }, { joinNumber, joinPasscode }),
+    ),
+  )
+}
