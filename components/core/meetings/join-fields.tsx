@@ -1,8 +1,7 @@
 "use client"
 
-import { type Translator, useTranslations } from "next-intl"
+import { useTranslations } from "next-intl"
 import { type ClipboardEvent, type ReactElement, useEffect, useRef, useState } from "react"
-import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { TextField } from "@/components/ui/field"
 import {
@@ -16,12 +15,11 @@ import {
   type SomeJoinDetails,
   withoutLinkPasscode,
 } from "@/lib/kernel/joining/details"
-import { readChosenInvitation, readPasted, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
+import { readPasted, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
 import { type Invitation, LONGEST_INVITATION } from "@/lib/kernel/joining/invitation"
 import { classifyLink } from "@/lib/kernel/joining/links"
 import { officeProfile } from "@/lib/kernel/office-profile"
-
-const MOST_CHOICES = 10
+import { hasChoices, JoinChoices } from "./join-choices"
 
 type Props = {
   value: SomeJoinDetails
@@ -38,27 +36,6 @@ function readClipboard({ clipboardData }: ClipboardEvent): string {
   const html = new DOMParser().parseFromString(clipboardData.getData("text/html"), "text/html")
   const links = [...html.querySelectorAll("a[href^='http']")].map((link) => link.getAttribute("href"))
   return [clipboardData.getData("text"), ...links].join("\n")
-}
-
-type Choice = { readonly label: string; readonly read: () => JoinDetails }
-
-/** What a pasted text may mean: each of its links, or its invitation with and without a correction. */
-function choicesOf(
-  { text, details, choices, corrections }: Invitation & { text: string },
-  t: Translator<"joining">,
-): Choice[] {
-  if (corrections.length === 0)
-    return choices
-      .slice(0, MOST_CHOICES)
-      .map((joinUrl) => ({ label: joinUrl, read: () => readChosenInvitation(text, joinUrl, officeProfile().country) }))
-  return [...corrections, details].map((version) => ({
-    label: t("codes", {
-      number: version.joinNumber || "none",
-      passcode: version.joinPasscode || "none",
-      isQuoted: String(version === details),
-    }),
-    read: () => version,
-  }))
 }
 
 /** The link to join a meeting and, once it has one, its number, passcode and dial-in line. A pasted invitation fills them all. */
@@ -106,8 +83,9 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     event.preventDefault()
     setPasted(invitation === "tooLong" ? invitation : { ...invitation, text })
     if (invitation === "tooLong" || !(hasJoinDetails(invitation.details) || invitation.choices.length > 0)) return
-    const asks = invitation.choices.length + invitation.corrections.length > 0
-    const next = asks ? pickJoinDetails(null) : withPasted(details, linked.current, invitation.details)
+    const next = hasChoices(invitation)
+      ? pickJoinDetails(null)
+      : withPasted(details, linked.current, invitation.details)
     linked.current = next
     setDropped(JOIN_FIELDS.filter((field) => details[field]))
     change(next)
@@ -118,13 +96,13 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     change(chosen)
   }
   const taken = JOIN_FIELDS.filter((field) => read?.details[field] && read.details[field] === details[field])
-  const choices = read && !details.joinUrl ? choicesOf(read, t) : []
-  const lost = choices.length > 0 ? [] : dropped.filter((field) => !details[field])
+  const isAsking = read !== null && !details.joinUrl && hasChoices(read)
+  const lost = isAsking ? [] : dropped.filter((field) => !details[field])
   const named = (fields: readonly JoinField[]): string => fields.map((field) => t(`fields.${field}`)).join(" · ")
   const findError = (): string | undefined => {
     if (pasted === "tooLong") return t("tooLong", { most: LONGEST_INVITATION })
     if (classifyLink(details.joinUrl) === "other") return t("notForJoining")
-    if (read && !canJoinOnline(read.details) && choices.length === 0 && !details.joinUrl) return t("noLink")
+    if (read && !canJoinOnline(read.details) && !isAsking && !details.joinUrl) return t("noLink")
     return isRefused ? t("badLink", { most: JOIN_LIMITS.joinUrl }) : undefined
   }
   const bind = (field: JoinField) => ({
@@ -145,21 +123,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
         error={findError()}
         onPaste={takeInvitation}
       />
-      {choices.length > 0 ? (
-        <fieldset className="m-0 grid min-w-0 gap-1 border-0 p-0 sm:col-span-2">
-          <legend className="mb-1 p-0 text-sm">{t(read?.corrections.length ? "chooseCodes" : "choose")}</legend>
-          {choices.map(({ label, read: readChoice }) => (
-            <Button
-              key={label}
-              type="button"
-              className="h-auto min-w-0 justify-start py-1"
-              onClick={() => choose(readChoice())}
-            >
-              <span className="line-clamp-2 whitespace-normal text-left [overflow-wrap:anywhere]">{label}</span>
-            </Button>
-          ))}
-        </fieldset>
-      ) : null}
+      {read && isAsking ? <JoinChoices pasted={read} onChoose={choose} /> : null}
       {hasJoinDetails(details) || linked.current.joinUrl ? (
         <>
           <TextField
@@ -177,9 +141,7 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       ) : null}
       <p role="status" className="m-0 text-pine text-sm empty:hidden sm:col-span-2">
         {taken.some((field) => field !== "joinUrl") ? t("taken", { fields: named(taken) }) : null}
-        {read?.hasRemarkOnCodes && choices.length === 0 ? (
-          <span className="block text-seal">{t("checkCodes")}</span>
-        ) : null}
+        {read?.hasRemarkOnCodes && !isAsking ? <span className="block text-seal">{t("checkCodes")}</span> : null}
         {lost.length > 0 ? <span className="block text-seal">{t("dropped", { fields: named(lost) })}</span> : null}
       </p>
     </div>
