@@ -73,8 +73,10 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
 
   const takeInvitation = (event: ClipboardEvent): void => {
     const text = readClipboard(event)
-    const invitation = text.length > LONGEST_INVITATION ? "tooLong" : readPasted(text, details, officeProfile().country)
-    const isPlain = !/\s/.test(event.clipboardData.getData("text").trim())
+    const isPlain = !/[\s\p{sc=Han}]/u.test(event.clipboardData.getData("text").trim())
+    const corrected = isPlain ? pickJoinDetails(null) : details
+    const invitation =
+      text.length > LONGEST_INVITATION ? "tooLong" : readPasted(text, corrected, officeProfile().country)
     // A part of a link, or one that is known not to open a meeting, is pasted as it is.
     if (isPlain && (invitation === "tooLong" || !canJoinOnline(invitation.details))) {
       setPasted(null)

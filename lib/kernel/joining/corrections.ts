@@ -1,12 +1,14 @@
 // A reply may correct the invitation that it quotes, in any words. Its codes are therefore offered as choices, and never taken unasked.
 
 import { type Code, NAMES_CODE } from "./codes"
-import { digitsOf, editWithNumber, type JoinDetails } from "./details"
+import { digitsOf, editWithNumber, type JoinDetails, pickJoinDetails } from "./details"
 import { replaceLinks } from "./links"
 
 const MEETING_NUMBER = /(?<![\d+])\d(?:[ -]?\d){8,14}(?!\d)/g
 /** Letters and digits with at least one digit, which are no year and no part of a time or a date. */
 const PASSCODE = /(?<![a-z\d]|\d[:/.-])(?!20\d\d\b)(?=[a-z]{0,19}\d)[a-z\d]{4,20}(?![a-z\d]|[:/.-]\d)/gi
+const MEET = "https://meet.google.com/"
+const MEET_CODE = /(?<![a-z-])[a-z]{3}-[a-z]{4}-[a-z]{3}(?![a-z-])/g
 const MOST_OF_A_KIND = 3
 
 /** The lines that speak of a meeting ID or a passcode, and those that such a line leads to with a colon. */
@@ -19,23 +21,36 @@ export const linesAboutCodes = (lines: readonly string[]): string[] =>
         NAMES_CODE.test(line) || (/[:：]$/.test(all[at - 1] ?? "") && NAMES_CODE.test(all[at - 1] ?? "")),
     )
 
+/** Meet has no ID but the code in its link. */
+function withOtherMeetCodes({ joinUrl }: JoinDetails, reply: readonly string[]): JoinDetails[] {
+  const codes = new Set(replaceLinks(reply.join("\n"), " ").match(MEET_CODE))
+  return [...codes]
+    .filter((code) => !joinUrl.includes(code))
+    .slice(0, MOST_OF_A_KIND)
+    .map((code) => pickJoinDetails({ joinUrl: MEET + code, joinNumber: code }))
+}
+
 /** The details that `quoted` would have with the other codes in the `reply` above it. `labelled`: those that the reply names plainly. */
 export function findCorrections(
   quoted: JoinDetails,
   reply: readonly string[],
   labelled: readonly Code[],
 ): JoinDetails[] {
+  if (quoted.joinUrl.startsWith(MEET)) return withOtherMeetCodes(quoted, reply)
   const text = linesAboutCodes(reply).join("\n")
   const quotedNumber = quoted.joinNumber || (/\/(\d{9,})(?:[/?#]|$)/.exec(quoted.joinUrl)?.[1] ?? "")
   const others = (kind: Code["kind"], found: string[] | null, isKnown: (value: string) => boolean): string[] => {
     const values = [...labelled.filter((code) => code.kind === kind).map(({ value }) => value), ...(found ?? [])]
-    return [...new Set(values)].filter((value) => !isKnown(value)).slice(0, MOST_OF_A_KIND)
+    const unknown = [...new Set(values)].filter((value) => !isKnown(value))
+    // In "the passcode is wrong, use 918273", the word is none.
+    const withDigits = unknown.filter((value) => /\d/.test(value))
+    return (withDigits.length > 0 ? withDigits : unknown).slice(0, MOST_OF_A_KIND)
   }
   const numbers = quotedNumber
     ? others("number", text.match(MEETING_NUMBER), (value) => digitsOf(value) === digitsOf(quotedNumber))
     : []
   const passcodes =
-    quoted.joinPasscode || numbers.length > 0
+    quoted.joinPasscode || quotedNumber
       ? others("passcode", text.replace(MEETING_NUMBER, " ").match(PASSCODE), (value) =>
           quoted.joinPasscode.includes(value),
         )

@@ -1,9 +1,19 @@
 // What typing and pasting do to the joining details in a form, so that all four stay those of one meeting.
 
+import { findCodes } from "./codes"
 import { findCorrections } from "./corrections"
-import { digitsOf, editJoinDetails, editWithNumber, hasJoinDetails, type JoinDetails, type JoinField } from "./details"
+import {
+  digitsOf,
+  editJoinDetails,
+  editWithNumber,
+  hasJoinDetails,
+  type JoinDetails,
+  type JoinField,
+  pickJoinDetails,
+} from "./details"
 import { type Invitation, readInvitation } from "./invitation"
 import { classifyLink } from "./links"
+import { findService } from "./words"
 
 /** The details once this meeting ID and passcode have been typed. */
 export const withTypedCodes = (
@@ -35,12 +45,20 @@ export function withPasted(present: JoinDetails, linked: JoinDetails, pasted: Jo
     : pasted
 }
 
-/** Reads a pasted text. One without details of its own may be a reply that corrects the `present` ones. */
+/** Reads a pasted text. One without a link may be a reply about the `present` details, and never replaces their codes unasked. */
 export function readPasted(text: string, present: JoinDetails, country: string): Invitation {
   const invitation = readInvitation(text, country)
-  if (hasJoinDetails(invitation.details) || invitation.choices.length > 0) return invitation
-  const corrections = findCorrections(present, text.split(/\r\n?|\n/), [])
-  return corrections.length > 0 ? { ...invitation, details: present, corrections } : invitation
+  const { details, choices } = invitation
+  const hasCodes = (some: JoinDetails): boolean => /\d/.test(some.joinNumber + some.joinPasscode)
+  const bringsFirstCodes = !present.joinNumber && !present.joinPasscode && hasCodes(details)
+  if (details.joinUrl || choices.length > 0 || !hasJoinDetails(present) || bringsFirstCodes) return invitation
+  const lines = text.split(/\r\n?|\n/)
+  const corrections = findCorrections(present, lines, findCodes(lines, ""))
+  if (corrections.length === 0) return { ...invitation, details: pickJoinDetails(null), hasRemarkOnCodes: true }
+  // A text that names its service may be about another one, whose ID must not go into this link.
+  const isOwnInvitation =
+    digitsOf(details.joinNumber) !== digitsOf(present.joinNumber) && findService(details.joinNumber)
+  return { ...invitation, details: present, corrections: isOwnInvitation ? [details] : corrections }
 }
 
 /** The details for one of a text's links. Where it has the invitations of several meetings, those are the ones below that link. */

@@ -388,12 +388,39 @@ test.each(
   }
 })
 
-test("a reply that is pasted alone offers to correct the details in the form", () => {
+test.each([
+  ["密码错了，应该是902211", ["841 0552 7396 902211"]],
+  ["原密码602417作废，新密码8642", ["841 0552 7396 8642"]],
+  ["The passcode is incorrect, it should be 918273", ["841 0552 7396 918273"]],
+  ["The passcode 602417 is wrong, please use 918273.", ["841 0552 7396 918273"]],
+  ["Old passcode: 602417\nNew passcode: 918273", ["841 0552 7396 918273"]],
+  ["The passcode is wrong. I will send a new one.", ["841 0552 7396 wrong"]],
+  ["Correction - Meeting ID: 859 3301 7742, passcode unchanged.", ["859 3301 7742 602417", "859 3301 7742 "]],
+  ["Meeting ID: 859 3301 7742\nPasscode: 918273", ["859 3301 7742 918273"]],
+])("the reply %j, pasted alone, is only offered, with a link to its meeting", (reply, offered) => {
   const zoom = detailsOf("zoom-17-numbers")
-  expect(readPasted("密码错了，应该是902211", zoom, "")).toMatchObject({
-    details: zoom,
-    corrections: [editJoinDetails(zoom, { joinPasscode: "902211" })],
+  const { details, corrections } = readPasted(reply, zoom, "")
+  expect(details).toEqual(zoom)
+  expect(corrections.map(({ joinNumber, joinPasscode }) => `${joinNumber} ${joinPasscode}`)).toEqual(offered)
+  for (const { joinUrl, joinNumber } of corrections)
+    expect(joinUrl).toBe(`https://us02web.zoom.us/j/${joinNumber.replaceAll(" ", "")}`)
+})
+
+test("an ID of another service is not put into the present link, and a text without a correction changes nothing", () => {
+  const { corrections } = readPasted("#腾讯会议：583-204-111\n会议密码：2468", detailsOf("zoom-17-numbers"), "")
+  expect(corrections).toMatchObject([{ joinUrl: "", joinPasscode: "2468", joinDialIn: "" }])
+  expect(readPasted("The PIN is 615 204 838#", detailsOf("meet-with-phone"), "")).toMatchObject({
+    details: pickJoinDetails(null),
+    hasRemarkOnCodes: true,
   })
+})
+
+test("another Meet code is offered as its link, above the invitation and alone", () => {
+  const reply = "会议代码错了，应该是 kfp-zuqe-mna"
+  for (const text of [reply, quoting(reply, "meet-with-phone", "> ")])
+    expect(readPasted(text, detailsOf("meet-with-phone"), "").corrections).toMatchObject([
+      { joinUrl: "https://meet.google.com/kfp-zuqe-mna", joinDialIn: "" },
+    ])
 })
 
 test("a reply that speaks of the passcode in words alone is pointed out, and no service's own text is", () => {

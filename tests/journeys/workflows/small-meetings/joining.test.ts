@@ -71,6 +71,13 @@ test("a pasted invitation fills the joining details, also from the remarks, and 
     "448812",
   ])
 
+  await paste(link, "密码448812不对，应该是8642")
+  await page.getByRole("button", { name: "Passcode 8642" }).press("Enter")
+  expect([await link.inputValue(), await passcode.inputValue()]).toEqual([
+    "https://us02web.zoom.us/j/84105527396",
+    "8642",
+  ])
+
   await paste(link, invitation("teams-with-dial-in"))
   await seeText(page, "Taken from the invitation: Link to join online · Meeting ID · Passcode · By phone")
   await lookAt(page, "joining-form")
