@@ -11,15 +11,19 @@ const MEET = "https://meet.google.com/"
 const MEET_CODE = /(?<![a-z-])[a-z]{3}-[a-z]{4}-[a-z]{3}(?![a-z-])/g
 const MOST_OF_A_KIND = 3
 
-/** The lines that speak of a meeting ID or a passcode, and those that such a line leads to with a colon. */
-export const linesAboutCodes = (lines: readonly string[]): string[] =>
-  lines
+/** Six digits, or the groups of a meeting ID, that are no part of a longer number. */
+const BARE_CODE = /(?<![\d+)][ -]?)(?:\d{6}|\d{3}[ -]\d{3,4}[ -]\d{3,4})(?![ -]?\d)/
+
+/** The lines that name a meeting ID or a passcode, look like one, have the `known` passcode, or follow such a line's colon. */
+export function linesAboutCodes(lines: readonly string[], known: string): string[] {
+  const isAbout = (line: string): boolean =>
+    NAMES_CODE.test(line) || BARE_CODE.test(line) || (known !== "" && line.includes(known))
+  const leadsOn = (line = ""): boolean => /[:：]$/.test(line) && isAbout(line)
+  return lines
     .map((line) => replaceLinks(line, " ").trim())
     .filter((line) => line !== "")
-    .filter(
-      (line, at, all) =>
-        NAMES_CODE.test(line) || (/[:：]$/.test(all[at - 1] ?? "") && NAMES_CODE.test(all[at - 1] ?? "")),
-    )
+    .filter((line, at, all) => isAbout(line) || leadsOn(all[at - 1]))
+}
 
 /** Meet has no ID but the code in its link. */
 function withOtherMeetCodes({ joinUrl }: JoinDetails, reply: readonly string[]): JoinDetails[] {
@@ -37,7 +41,7 @@ export function findCorrections(
   labelled: readonly Code[],
 ): JoinDetails[] {
   if (quoted.joinUrl.startsWith(MEET)) return withOtherMeetCodes(quoted, reply)
-  const text = linesAboutCodes(reply).join("\n")
+  const text = linesAboutCodes(reply, quoted.joinPasscode).join("\n")
   const quotedNumber = quoted.joinNumber || (/\/(\d{9,})(?:[/?#]|$)/.exec(quoted.joinUrl)?.[1] ?? "")
   const others = (kind: Code["kind"], found: string[] | null, isKnown: (value: string) => boolean): string[] => {
     const values = [...labelled.filter((code) => code.kind === kind).map(({ value }) => value), ...(found ?? [])]

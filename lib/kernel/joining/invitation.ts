@@ -49,7 +49,7 @@ export function readInvitation(text: string, country = ""): Invitation {
     details,
     choices: joinUrl ? [] : links,
     corrections: corrections.map((corrected) => withService(corrected, corrected.joinUrl ? "" : text)),
-    hasRemarkOnCodes: quoted.joinNumber !== "" && linesAboutCodes(reply).length > 0,
+    hasRemarkOnCodes: quoted.joinNumber !== "" && linesAboutCodes(reply, quoted.joinPasscode).length > 0,
   }
 }
 

@@ -366,6 +366,15 @@ const REPLIES = [
   ["密码错了，应该是902211", [["OLD", "902211"]]],
   ["The new passcode:\n\n448812", [["OLD", "448812"]]],
   ["Thanks, the passcode is correct. See you then.", [["OLD", "correct"]]],
+  ["Sorry, I sent the wrong one. It is 662019.", [["OLD", "662019"]]],
+  ["不是OLD，是8821", [["OLD", "8821"]]],
+  [
+    "刚才发错了，以这个为准：882-301-447",
+    [
+      ["882-301-447", "OLD"],
+      ["882-301-447", ""],
+    ],
+  ],
   ["As before, the passcode is OLD", []],
   ["See you in room 2041.\nNora, +44 20 7946 0018", []],
 ]
