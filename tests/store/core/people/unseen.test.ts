@@ -86,7 +86,8 @@ const JOINS: Readonly<Record<string, Join | string>> = {
   "lib/core/people/store/speakers.ts": "a speaker whom the list lacks is always a new record",
   "lib/core/people/store/placeholders.ts": "a placeholder is always a new record",
   "lib/core/people/store/bring-back.ts": "an undo brings back only who was on this list",
-  "lib/logistics/visits/store/leavers.ts": "only a guest of the visit, who is in no directory, goes on the list of the office",
+  "lib/logistics/visits/store/leavers.ts":
+    "only a guest of the visit, who is in no directory, goes on the list of the office",
 }
 const tried = Object.entries(JOINS).filter((row): row is [string, Join] => typeof row[1] !== "string")
 
