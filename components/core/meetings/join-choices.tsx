@@ -1,39 +1,57 @@
 import { useTranslations } from "next-intl"
-import type { ReactElement } from "react"
-import { Button } from "@/components/ui/button"
-import type { JoinDetails } from "@/lib/kernel/joining/details"
-import { readChosenInvitation } from "@/lib/kernel/joining/form-edits"
+import { type ReactElement, useId } from "react"
+import { canJoinOnline, type JoinDetails } from "@/lib/kernel/joining/details"
+import { hasSameCodes, readChosenInvitation } from "@/lib/kernel/joining/form-edits"
 import type { Invitation } from "@/lib/kernel/joining/invitation"
 import { officeProfile } from "@/lib/kernel/office-profile"
 
 const MOST_LINKS = 10
 
+/** A pasted text as it was read, and the details that the form had `before`. */
+export type Pasted = Invitation & { text: string; before: JoinDetails }
+
 export const hasChoices = ({ choices, corrections }: Invitation): boolean => choices.length + corrections.length > 0
 
-type Props = { pasted: Invitation & { text: string }; onChoose: (details: JoinDetails) => void }
+type Props = { pasted: Pasted; onChoose: (details: JoinDetails) => void }
 
-/** Asks what a pasted text means: one of its links, or its invitation with or without a correction. */
-export function JoinChoices({ pasted: { text, details, choices, corrections }, onChoose }: Props): ReactElement {
+/** Asks what a pasted text means: one of its links, or its invitation with or without a correction. The form cannot be saved without an answer. */
+export function JoinChoices({
+  pasted: { text, details, before, choices, corrections },
+  onChoose,
+}: Props): ReactElement {
   const t = useTranslations("joining")
-  const button = (label: string, read: () => JoinDetails): ReactElement => (
-    <Button key={label} type="button" className="h-auto min-w-0 justify-start py-1" onClick={() => onChoose(read())}>
-      <span className="line-clamp-2 whitespace-normal text-left [overflow-wrap:anywhere]">{label}</span>
-    </Button>
+  const name = useId()
+  const option = (label: string, read: () => JoinDetails): ReactElement => (
+    <label key={label} className="flex min-h-7 min-w-0 items-center gap-2 text-[15px]">
+      <input
+        type="radio"
+        required
+        name={name}
+        className="h-4 w-4 shrink-0 accent-seal"
+        onChange={() => onChoose(read())}
+      />
+      <span className="line-clamp-2 [overflow-wrap:anywhere]">{label}</span>
+    </label>
   )
-  const codesOf = (version: JoinDetails): string =>
-    t("codes", {
-      number: version.joinNumber || "none",
-      passcode: version.joinPasscode || "none",
-      isQuoted: String(version === details),
-    })
+  const codes = (version: JoinDetails, source: "reply" | "invitation" | "form"): ReactElement =>
+    option(
+      t("codes", { number: version.joinNumber || "none", passcode: version.joinPasscode || "none", source }),
+      () => version,
+    )
   return (
-    <fieldset className="m-0 grid min-w-0 gap-1 border-0 p-0 sm:col-span-2">
-      <legend className="mb-1 p-0 text-sm">{t(corrections.length > 0 ? "chooseCodes" : "choose")}</legend>
-      {corrections.length > 0
-        ? [...corrections, details].map((version) => button(codesOf(version), () => version))
-        : choices
-            .slice(0, MOST_LINKS)
-            .map((link) => button(link, () => readChosenInvitation(text, link, officeProfile().country)))}
+    <fieldset className="m-0 grid min-w-0 gap-1 rounded-md border border-line px-3 py-2 sm:col-span-2">
+      <legend className="px-1 font-semibold text-sm">{t(corrections.length > 0 ? "chooseCodes" : "choose")}</legend>
+      {corrections.length > 0 ? (
+        <>
+          {corrections.map((version) => codes(version, "reply"))}
+          {canJoinOnline(before) && hasSameCodes(details, before) ? null : codes(details, "invitation")}
+          {canJoinOnline(before) ? codes(before, "form") : null}
+        </>
+      ) : (
+        choices
+          .slice(0, MOST_LINKS)
+          .map((link) => option(link, () => readChosenInvitation(text, link, officeProfile().country)))
+      )}
     </fieldset>
   )
 }

@@ -6,6 +6,7 @@ import { classNames } from "@/components/ui/class-names"
 import { TextField } from "@/components/ui/field"
 import {
   canJoinOnline,
+  editJoinDetails,
   hasJoinDetails,
   JOIN_FIELDS,
   JOIN_LIMITS,
@@ -15,11 +16,11 @@ import {
   type SomeJoinDetails,
   withoutLinkPasscode,
 } from "@/lib/kernel/joining/details"
-import { readPasted, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
-import { type Invitation, LONGEST_INVITATION } from "@/lib/kernel/joining/invitation"
+import { readPasted, withPasted } from "@/lib/kernel/joining/form-edits"
+import { LONGEST_INVITATION } from "@/lib/kernel/joining/invitation"
 import { classifyLink } from "@/lib/kernel/joining/links"
 import { officeProfile } from "@/lib/kernel/office-profile"
-import { hasChoices, JoinChoices } from "./join-choices"
+import { hasChoices, JoinChoices, type Pasted } from "./join-choices"
 
 type Props = {
   value: SomeJoinDetails
@@ -42,7 +43,7 @@ function readClipboard({ clipboardData }: ClipboardEvent): string {
 export function JoinFields({ value, onChange, hint, isRefused, className }: Props): ReactElement {
   const t = useTranslations("joining")
   const details = pickJoinDetails(value)
-  const [pasted, setPasted] = useState<(Invitation & { text: string }) | "tooLong" | null>(null)
+  const [pasted, setPasted] = useState<Pasted | "tooLong" | null>(null)
   // The field may have been emptied before another link is pasted.
   const linked = useRef(details)
   useEffect(() => {
@@ -59,7 +60,8 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     setBeforeTyping(before)
     setPasted(null)
     setDropped([])
-    onChange(withTypedCodes(before, { ...details, ...edit }))
+    const { joinNumber, joinPasscode } = { ...details, ...edit }
+    onChange(editJoinDetails(before, { joinNumber, joinPasscode }))
   }
   const change = (edit: Partial<JoinDetails>): void => {
     setBeforeTyping(null)
@@ -71,6 +73,11 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
   const linkHint = hasNewLink && !isRenumbered ? t("linkShortened") : undefined
   const numberHint = isRenumbered ? t(details.joinUrl ? "linkRenumbered" : "linkDropped") : undefined
 
+  const replace = (next: JoinDetails, former: JoinDetails): void => {
+    linked.current = next
+    setDropped(JOIN_FIELDS.filter((field) => former[field]))
+    change(next)
+  }
   const takeInvitation = (event: ClipboardEvent): void => {
     const text = readClipboard(event)
     const isPlain = !/[\s\p{sc=Han}]/u.test(event.clipboardData.getData("text").trim())
@@ -83,23 +90,16 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
       return
     }
     event.preventDefault()
-    setPasted(invitation === "tooLong" ? invitation : { ...invitation, text })
-    if (invitation === "tooLong" || !(hasJoinDetails(invitation.details) || invitation.choices.length > 0)) return
-    const next = hasChoices(invitation)
-      ? pickJoinDetails(null)
-      : withPasted(details, linked.current, invitation.details)
-    linked.current = next
-    setDropped(JOIN_FIELDS.filter((field) => details[field]))
-    change(next)
+    setPasted(invitation === "tooLong" ? invitation : { ...invitation, text, before: details })
+    if (invitation === "tooLong" || hasChoices(invitation) || !hasJoinDetails(invitation.details)) return
+    replace(withPasted(details, linked.current, invitation.details), details)
   }
   const read = pasted === "tooLong" ? null : pasted
-  const choose = (chosen: JoinDetails): void => {
-    if (read) setPasted({ ...read, details: chosen, choices: [], corrections: [], hasRemarkOnCodes: false })
-    change(chosen)
-  }
-  const taken = JOIN_FIELDS.filter((field) => read?.details[field] && read.details[field] === details[field])
-  const isAsking = read !== null && !details.joinUrl && hasChoices(read)
-  const lost = isAsking ? [] : dropped.filter((field) => !details[field])
+  const isAsking = read !== null && hasChoices(read)
+  const taken = JOIN_FIELDS.filter(
+    (field) => !isAsking && read?.details[field] && read.details[field] === details[field],
+  )
+  const lost = dropped.filter((field) => !details[field])
   const named = (fields: readonly JoinField[]): string => fields.map((field) => t(`fields.${field}`)).join(" · ")
   const findError = (): string | undefined => {
     if (pasted === "tooLong") return t("tooLong", { most: LONGEST_INVITATION })
@@ -113,7 +113,10 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
     spellCheck: false,
     maxLength: JOIN_LIMITS[field],
     value: details[field],
-    onChange: ({ target }: { target: { value: string } }) => change({ [field]: target.value }),
+    onChange: ({ target }: { target: { value: string } }) => {
+      setPasted(null)
+      change({ [field]: target.value })
+    },
   })
   return (
     <div className={classNames("grid gap-3 sm:grid-cols-2", className)}>
@@ -125,7 +128,9 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
         error={findError()}
         onPaste={takeInvitation}
       />
-      {read && isAsking ? <JoinChoices pasted={read} onChoose={choose} /> : null}
+      {read && isAsking ? (
+        <JoinChoices key={read.text} pasted={read} onChoose={(chosen) => replace(chosen, read.before)} />
+      ) : null}
       {hasJoinDetails(details) || linked.current.joinUrl ? (
         <>
           <TextField

@@ -1,7 +1,7 @@
 // A reply may correct the invitation that it quotes, in any words. Its codes are therefore offered as choices, and never taken unasked.
 
 import { type Code, NAMES_CODE } from "./codes"
-import { digitsOf, editWithNumber, type JoinDetails, pickJoinDetails } from "./details"
+import { digitsOf, editJoinDetails, type JoinDetails, pickJoinDetails } from "./details"
 import { replaceLinks } from "./links"
 
 const MEETING_NUMBER = /(?<![\d+])\d(?:[ -]?\d){8,14}(?!\d)/g
@@ -56,14 +56,14 @@ export function findCorrections(
   const passcodes =
     quoted.joinPasscode || quotedNumber
       ? others("passcode", text.replace(MEETING_NUMBER, " ").match(PASSCODE), (value) =>
-          quoted.joinPasscode.includes(value),
+          [quoted.joinPasscode, digitsOf(quotedNumber)].some((known) => known.includes(value)),
         )
       : []
-  if (numbers.length === 0) return passcodes.map((joinPasscode) => editWithNumber(quoted, { joinPasscode }))
+  if (numbers.length === 0) return passcodes.map((joinPasscode) => editJoinDetails(quoted, { joinPasscode }))
   const withEach = passcodes.length > 0 ? passcodes : [...new Set([quoted.joinPasscode, ""])]
   return numbers.flatMap((joinNumber) =>
     withEach.map((joinPasscode) =>
-      editWithNumber({ ...quoted, joinNumber: quotedNumber }, { joinNumber, joinPasscode }),
+      editJoinDetails({ ...quoted, joinNumber: quotedNumber }, { joinNumber, joinPasscode }),
     ),
   )
 }

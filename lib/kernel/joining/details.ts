@@ -60,8 +60,8 @@ function withDialledPasscode(line: string, former: string, passcode: string): st
   return line.replace(DIALLED_PASSCODE, (_, number, pause) => (passcode ? `${number}${pause}${passcode}#` : number))
 }
 
-/** The details after an edit. One that the edit leaves out stays, unless the link that it belonged to is replaced or removed. A new passcode takes the old one out of the others. */
-export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit: SomeJoinDetails): JoinDetails {
+/** A detail that the edit leaves out stays, unless the link that it belonged to is replaced or removed. A new passcode takes the old one out of the others. */
+function withEdit(before: SomeJoinDetails | null | undefined, edit: SomeJoinDetails): JoinDetails {
   const isRelinked = Boolean(before?.joinUrl) && edit.joinUrl !== undefined && edit.joinUrl !== before?.joinUrl
   const details = pickJoinDetails(isRelinked ? null : before)
   for (const field of JOIN_FIELDS) details[field] = edit[field] ?? details[field]
@@ -84,9 +84,12 @@ function withNumber(before: JoinDetails, joinNumber: string): JoinDetails {
   return { ...before, joinNumber, joinUrl, joinDialIn }
 }
 
-/** `editJoinDetails`, where a new meeting ID without a link also changes the link and the dial-in line. */
-export const editWithNumber = (before: JoinDetails, edit: SomeJoinDetails): JoinDetails =>
-  editJoinDetails(edit.joinUrl === undefined ? withNumber(before, edit.joinNumber ?? before.joinNumber) : before, edit)
+/** The details after an edit. A new meeting ID without a link also changes the link and the dial-in line. */
+export function editJoinDetails(before: SomeJoinDetails | null | undefined, edit: SomeJoinDetails): JoinDetails {
+  const { joinUrl, joinNumber } = edit
+  const isRenumbered = joinUrl === undefined && joinNumber !== undefined
+  return withEdit(isRenumbered ? withNumber(pickJoinDetails(before), joinNumber) : before, edit)
+}
 
 /** What a notice says of different details: the meeting can now be joined online, no longer can, or is joined in another way. */
 export const joinNews = (before: SomeJoinDetails, after: SomeJoinDetails): "given" | "withdrawn" | "changed" =>

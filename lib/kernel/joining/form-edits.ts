@@ -2,24 +2,14 @@
 
 import { findCodes } from "./codes"
 import { findCorrections } from "./corrections"
-import {
-  digitsOf,
-  editJoinDetails,
-  editWithNumber,
-  hasJoinDetails,
-  type JoinDetails,
-  type JoinField,
-  pickJoinDetails,
-} from "./details"
-import { type Invitation, readInvitation } from "./invitation"
+import { digitsOf, editJoinDetails, hasJoinDetails, type JoinDetails, type JoinField, pickJoinDetails } from "./details"
+import { type Invitation, readInvitation, withService } from "./invitation"
 import { classifyLink } from "./links"
 import { findService } from "./words"
 
-/** The details once this meeting ID and passcode have been typed. */
-export const withTypedCodes = (
-  before: JoinDetails,
-  { joinNumber, joinPasscode }: Pick<JoinDetails, "joinNumber" | "joinPasscode">,
-): JoinDetails => editWithNumber(before, { joinNumber, joinPasscode })
+export const hasSameCodes = (a: JoinDetails, b: JoinDetails): boolean =>
+  (digitsOf(a.joinNumber) || a.joinNumber) === (digitsOf(b.joinNumber) || b.joinNumber) &&
+  a.joinPasscode === b.joinPasscode
 
 /** What came with another link goes with it, and what has been entered since stays. */
 function withLink(present: JoinDetails, linked: JoinDetails, joinUrl: string): JoinDetails {
@@ -45,15 +35,29 @@ export function withPasted(present: JoinDetails, linked: JoinDetails, pasted: Jo
     : pasted
 }
 
+/** What the `present` details would be with the codes in a reply. */
+const correct = (present: JoinDetails, reply: readonly string[]): JoinDetails[] =>
+  findCorrections(present, reply, findCodes(reply, "")).map((corrected) => withService(corrected, present.joinNumber))
+
+const hostOf = (link: string): string | undefined => link.split("/")[2]
+
+/** An earlier reply may have corrected the quoted invitation already, so the new one is also applied to the `present` details. */
+function withPresentCorrected(invitation: Invitation, present: JoinDetails): Invitation {
+  const { details, corrections, reply } = invitation
+  if (present.joinUrl && hostOf(present.joinUrl) !== hostOf(details.joinUrl)) return invitation
+  const further = correct(present, reply).filter((own) => !corrections.some((other) => hasSameCodes(own, other)))
+  return { ...invitation, corrections: [...further, ...corrections] }
+}
+
 /** Reads a pasted text. One without a link may be a reply about the `present` details, and never replaces their codes unasked. */
 export function readPasted(text: string, present: JoinDetails, country: string): Invitation {
   const invitation = readInvitation(text, country)
   const { details, choices } = invitation
+  if (details.joinUrl && invitation.corrections.length > 0) return withPresentCorrected(invitation, present)
   const hasCodes = (some: JoinDetails): boolean => /\d/.test(some.joinNumber + some.joinPasscode)
   const bringsFirstCodes = !present.joinNumber && !present.joinPasscode && hasCodes(details)
   if (details.joinUrl || choices.length > 0 || !hasJoinDetails(present) || bringsFirstCodes) return invitation
-  const lines = text.split(/\r\n?|\n/)
-  const corrections = findCorrections(present, lines, findCodes(lines, ""))
+  const corrections = correct(present, text.split(/\r\n?|\n/))
   if (corrections.length === 0) return { ...invitation, details: pickJoinDetails(null), hasRemarkOnCodes: true }
   // A text that names its service may be about another one, whose ID must not go into this link.
   const isOwnInvitation =

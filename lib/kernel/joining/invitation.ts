@@ -22,7 +22,9 @@ export type Invitation = {
   readonly choices: readonly string[]
   /** What the details may have become by a reply above the invitation. */
   readonly corrections: readonly JoinDetails[]
-  /** The text above the invitation speaks of its meeting ID or passcode. */
+  /** The lines above the invitation. */
+  readonly reply: readonly string[]
+  /** They speak of its meeting ID or passcode. */
   readonly hasRemarkOnCodes: boolean
 }
 
@@ -49,6 +51,7 @@ export function readInvitation(text: string, country = ""): Invitation {
     details,
     choices: joinUrl ? [] : links,
     corrections: corrections.map((corrected) => withService(corrected, corrected.joinUrl ? "" : text)),
+    reply,
     hasRemarkOnCodes: quoted.joinNumber !== "" && linesAboutCodes(reply, quoted.joinPasscode).length > 0,
   }
 }
@@ -62,9 +65,9 @@ function withoutFormerIssue(lines: readonly string[], joinUrl: string): readonly
 }
 
 /** Without a link, only its name says which app to open. It goes behind the number. */
-function withService(details: JoinDetails, text: string): JoinDetails {
+export function withService(details: JoinDetails, text: string): JoinDetails {
   const service = details.joinNumber && findService(replaceLinks(text, ""))
-  if (!service) return details
+  if (!service || findService(details.joinNumber)) return details
   return {
     ...details,
     joinNumber: withRemark(details.joinNumber, service, /\p{sc=Han}/u.test(service) ? "zh-CN" : "en"),

@@ -3,7 +3,7 @@ import path from "node:path"
 import { expect, test } from "vitest"
 import { dialAddress } from "@/lib/kernel/joining/codes"
 import { editJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
-import { readChosenInvitation, readPasted, withPasted, withTypedCodes } from "@/lib/kernel/joining/form-edits"
+import { readChosenInvitation, readPasted, withPasted } from "@/lib/kernel/joining/form-edits"
 import { extractJoinDetails, LONGEST_INVITATION, readInvitation } from "@/lib/kernel/joining/invitation"
 import { collectMovedDetails, withMovedDetails } from "@/lib/kernel/joining/upgrade"
 import { growsTooFast } from "@/tests/support/growth"
@@ -323,7 +323,7 @@ test.each([
   ["teams-with-dial-in", "777 123 456 789", "", /^$/],
 ])("%s with the ID %s and a new passcode leads to no other meeting", (name, joinNumber, joinUrl, dialIn) => {
   const codes = { joinNumber, joinPasscode: "990011" }
-  expect(withTypedCodes(detailsOf(name), codes)).toEqual({
+  expect(editJoinDetails(detailsOf(name), codes)).toEqual({
     ...codes,
     joinUrl,
     joinDialIn: expect.stringMatching(dialIn),
@@ -391,7 +391,7 @@ test.each(
     const typed = offered.map(([number, passcode]) => {
       const joinNumber = number.replace("OLD", old.joinNumber)
       const joinPasscode = passcode.replace("OLD", old.joinPasscode)
-      return { ...withTypedCodes(old, { joinNumber, joinPasscode }), joinNumber: expect.stringContaining(joinNumber) }
+      return { ...editJoinDetails(old, { joinNumber, joinPasscode }), joinNumber: expect.stringContaining(joinNumber) }
     })
     expect({ details, corrections }, reply).toEqual({ details: old, corrections: typed })
   }
@@ -422,6 +422,27 @@ test("an ID of another service is not put into the present link, and a text with
     details: pickJoinDetails(null),
     hasRemarkOnCodes: true,
   })
+})
+
+test("a second correction above the original invitation is offered with the first one too", () => {
+  const present = editJoinDetails(detailsOf("zoom-17-numbers"), { joinNumber: "777 1234 5678" })
+  const offered = (details) =>
+    readPasted(quoting("New passcode: 246810", "zoom-17-numbers", "> "), details, "").corrections.map(
+      ({ joinNumber, joinPasscode }) => `${joinNumber} ${joinPasscode}`,
+    )
+  expect(offered(present)).toEqual(["777 1234 5678 246810", "841 0552 7396 246810"])
+  for (const details of [detailsOf("zoom-17-numbers"), detailsOf("teams-with-dial-in"), pickJoinDetails(null)])
+    expect(offered(details)).toEqual(["841 0552 7396 246810"])
+})
+
+test("a part of the meeting ID is not offered as a passcode", () => {
+  expect(readPasted("Yes, the ID ends in 7396", detailsOf("zoom-17-numbers"), "").corrections).toEqual([])
+})
+
+test("a corrected ID without a link keeps the name of its service", () => {
+  const present = readInvitation("#腾讯会议：583-204-111\n会议密码：2468").details
+  const [corrected] = readPasted("会议号改为555-108-776", present, "").corrections
+  expect(corrected).toMatchObject({ joinNumber: "555-108-776（腾讯会议）", joinPasscode: "2468" })
 })
 
 test("another Meet code is offered as its link, above the invitation and alone", () => {

@@ -1,10 +1,11 @@
+import { Prisma } from "@/lib/generated/prisma/client"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { readerLocale } from "@/lib/kernel/office-profile"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
 import { OWN_ROLES } from "../queries/own-roles"
-import { MAY_JOIN_ONLINE } from "../queries/slips"
+import { mayJoinOnline } from "../queries/slips"
 import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
 import { type LinkKind, type LinkMode, type LinkTopic, linkMay } from "../schema/link-rights"
 
@@ -75,7 +76,7 @@ export function noteLinksOpened(tokens: readonly string[], shownAt: Date): Promi
   return db().$executeRaw`
     ${PREPARED} UPDATE "PersonalLink" link SET "lastOpenedAt" = greatest("lastOpenedAt", ${shownAt})
     WHERE ("tokenHash" = ANY(${hashes}) OR "slipHash" = ANY(${hashes})
-        AND NOT (SELECT ${MAY_JOIN_ONLINE} FROM "Participation" place WHERE id = link."participationId"))
+        AND NOT (SELECT ${mayJoinOnline(Prisma.sql`${shownAt}`)} FROM "Participation" place WHERE id = link."participationId"))
       AND ("lastOpenedAt" IS NULL OR "lastOpenedAt" < ${new Date(shownAt.getTime() - OPENED_AGAIN_AFTER_MS)} OR EXISTS (
         SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
         WHERE r."participationId" = link."participationId" AND n."createdAt" > link."lastOpenedAt"))`

@@ -28,7 +28,7 @@ test("a pasted invitation fills the joining details, also from the remarks, and 
   await page.getByLabel("Paste names").fill("Tom Reyes")
 
   await paste(link, "Join at https://video.example.org/a or ask at https://help.example.org")
-  await page.getByRole("button", { name: "https://video.example.org/a" }).press("Enter")
+  await page.getByRole("radio", { name: "https://video.example.org/a" }).press("Space")
   expect(await link.inputValue()).toBe("https://video.example.org/a")
   // A copy from a mail has its links only in the HTML.
   await paste(
@@ -65,14 +65,17 @@ test("a pasted invitation fills the joining details, also from the remarks, and 
   await paste(link, `The passcode should be 448812\n\n${invitation("zoom-17-numbers")}`)
   await seeText(page, "Passcode 602417 (as in the invitation)")
   await lookAt(page, "joining-correction")
-  await page.getByRole("button", { name: "Passcode 448812" }).press("Enter")
+  await page.getByRole("radio", { name: "Passcode 448812" }).press("Space")
   expect([await link.inputValue(), await passcode.inputValue()]).toEqual([
     "https://us02web.zoom.us/j/84105527396",
     "448812",
   ])
 
   await paste(link, "密码448812不对，应该是8642")
-  await page.getByRole("button", { name: "Passcode 8642" }).press("Enter")
+  await page.getByRole("button", { name: "Create the meeting" }).press("Enter")
+  expect(await page.locator("input[type=radio]:focus:invalid").count()).toBe(1)
+  expect(await passcode.inputValue()).toBe("448812")
+  await page.getByRole("radio", { name: "Passcode 8642" }).press("Space")
   expect([await link.inputValue(), await passcode.inputValue()]).toEqual([
     "https://us02web.zoom.us/j/84105527396",
     "8642",

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
-import { editWithNumber, pickJoinDetails } from "@/lib/kernel/joining/details"
+import { editJoinDetails, pickJoinDetails } from "@/lib/kernel/joining/details"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { readInput } from "@/lib/platform/input"
 import { type SmallMeeting, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -55,7 +55,7 @@ async function correct(
     ...form,
     revision,
     ...change,
-    ...editWithNumber(pickJoinDetails(form), change),
+    ...editJoinDetails(pickJoinDetails(form), change),
     ...(from && to ? formTimes(from, to, found.event.zone) : {}),
     roomId: change.roomId === undefined ? form.roomId : (change.roomId ?? ""),
     assignsSeats: change.assignsSeats ?? (form.roomId === "" ? usuallyAssignsSeats() : form.assignsSeats),
