@@ -5,11 +5,14 @@ import { type ReactElement, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { CopyButton } from "@/components/ui/copy-button"
 import { Dialog } from "@/components/ui/dialog"
-import { CheckField } from "@/components/ui/field"
+import { CheckField, TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
 import { groupReminderText, type ReminderPreview, reminderWords } from "@/lib/core/notices/rules/reminder"
 import type { Locale } from "@/lib/kernel/locale"
 import type { RemindAction } from "./types"
+
+/** Among more names than these, the others are found by searching. */
+const SHOWN = 60
 
 type Props = {
   eventId: string
@@ -25,6 +28,8 @@ export function RemindButton({ eventId, noticeId, preview, maySend, remind }: Pr
   const locale = useLocale() as Locale
   const [open, setOpen] = useState(false)
   const [exceptIds, setExceptIds] = useState<string[]>([])
+  const [search, setSearch] = useState("")
+  const found = preview.owing.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase()))
   const action = useAction(remind, { done: (value) => t("reminded", value), onDone: () => setOpen(false) })
   const owing = preview.owing.filter(({ id }) => !exceptIds.includes(id))
   const units = owing.filter(({ owedNames }) => owedNames > 0).length
@@ -44,10 +49,23 @@ export function RemindButton({ eventId, noticeId, preview, maySend, remind }: Pr
       {open ? (
         <Dialog open onClose={() => setOpen(false)} title={label} lead={t("reminder.lead")}>
           <div className="flex flex-col gap-3">
-            <div className="flex max-h-56 flex-wrap gap-x-4 overflow-y-auto">
-              {preview.owing.map(({ id, name }) => (
-                <CheckField key={id} label={name} checked={!exceptIds.includes(id)} onChange={() => toggle(id)} />
-              ))}
+            {preview.owing.length > SHOWN ? (
+              <TextField
+                type="search"
+                label={t("reminder.find")}
+                value={search}
+                onChange={({ target }) => setSearch(target.value)}
+              />
+            ) : null}
+            <div className="flex max-h-56 flex-wrap items-center gap-x-4 overflow-y-auto">
+              {found
+                .filter(({ id }, at) => at < SHOWN || exceptIds.includes(id))
+                .map(({ id, name }) => (
+                  <CheckField key={id} label={name} checked={!exceptIds.includes(id)} onChange={() => toggle(id)} />
+                ))}
+              {found.length > SHOWN ? (
+                <span className="text-ink-2 text-sm">{t("reminder.more", { count: found.length - SHOWN })}</span>
+              ) : null}
             </div>
             {words.map(({ title, body }) => (
               <div key={title} className="rounded-md border border-line bg-paper-2 px-3 py-2">

@@ -35,7 +35,7 @@ export const noticeTables = {
       belongsTo: "office",
       unique: [["dedupeKey"]],
       internal: `id kind dedupeKey attempts nextTryAt lockedUntil sentAt failedAt lastError createdAt number channel
-        fallback round paused orderKey takenAt unsureAt refusedAt byJob providerId deliveredAt readAt`,
+        fallback round paused isBulk orderKey takenAt unsureAt refusedAt byJob providerId deliveredAt readAt`,
     },
   ),
   HeardFact: localTable(

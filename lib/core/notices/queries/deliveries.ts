@@ -121,7 +121,8 @@ export async function deliveriesFor(
   const found = Prisma.sql`${own} AND position(${input.search} IN payload->>'name') > 0`
   const [counted] = await db().$queryRaw<{ count: number }[]>`SELECT count(*)::int ${found}`
   const { skip, take, ...paging } = pageOf(counted?.count ?? 0, input.page ?? 1)
-  const [counts, messages, channels] = await Promise.all([
+  const noticeId = shown?.round.split(":")[1] ?? ""
+  const [counts, messages, channels, [joined]] = await Promise.all([
     db().$queryRaw<
       { channel: SendingChannel; state: State; count: number }[]
     >`SELECT channel, ${STATE} AS state, count(*)::int ${own} GROUP BY 1, 2 ORDER BY 1`,
@@ -131,12 +132,17 @@ export async function deliveriesFor(
       SELECT id, payload->>'name' AS name, channel, ${STATE} AS state, "lastError", (${IS_UNWORDED}) IS NOT TRUE AS "isWorded" ${found}
       ORDER BY "lastError" IS NULL, fallback <> '{}', number LIMIT ${take} OFFSET ${skip}`,
     storedChannels(),
+    db().$queryRaw<{ count: number }[]>`
+      SELECT count(DISTINCT payload->>'pageOf')::int FROM "OutboxMessage"
+      WHERE payload->>'eventId' = ${eventId} AND payload->'derived'->'noticeIds' @> to_jsonb(${noticeId}::text)`,
   ])
   return {
     ...access,
     rounds,
     shown,
     counts,
+    /** So many more people get this round's news in one message with that of another round. */
+    joined: joined?.count ?? 0,
     messages,
     paging,
     down: channels.flatMap(({ kind, downSince, lastError }) =>

@@ -24,7 +24,7 @@ const QUEUE_HEAD = 300
 
 /** A derived message that waits in the outbox. */
 export type DerivedMail = WaitingMessage &
-  Pick<Prisma.OutboxMessageModel, "id" | "kind" | "dedupeKey" | "urgentBy" | "nextTryAt"> & {
+  Pick<Prisma.OutboxMessageModel, "id" | "kind" | "dedupeKey" | "urgentBy" | "isBulk" | "nextTryAt"> & {
     readonly subject: string
     readonly route: Recipient["route"]
     readonly isInDoubt: boolean
@@ -56,14 +56,14 @@ export function findReadersToReword(
   return db().$queryRaw`
     SELECT payload->>'eventId' AS "eventId", payload->>'pageOf' AS "participationId"
     FROM unnest(${channels}::text[]) open(name), LATERAL (
-      SELECT kind, payload, "createdAt", number FROM "OutboxMessage" m
+      SELECT kind, payload, "createdAt", "isBulk", number FROM "OutboxMessage" m
       WHERE channel = open.name AND ${isFree(now)} AND ("nextTryAt" <= ${soon} OR "nextTryAt" > ${addDays(now, 1)}) AND NOT ${isPausedAt(soon, "m")}
       ORDER BY "refusedAt" NULLS FIRST, ${SENDING_ORDER} LIMIT ${QUEUE_HEAD}) next
     WHERE kind <> 'calendar' AND payload->'derived' IS NOT NULL AND payload->>'pageOf' IS NOT NULL
       AND (${WORDED_AT} <= 1000 * extract(epoch FROM greatest("createdAt", ${new Date(now.getTime() - FRESH_FOR)}::timestamptz))
         OR EXISTS (SELECT FROM "HeardFact" fact
           WHERE "participationId" = payload->>'pageOf' AND 1000 * extract(epoch FROM fact."createdAt") > ${WORDED_AT}))
-    GROUP BY 1, 2 ORDER BY min(number)`
+    GROUP BY 1, 2 ORDER BY bool_and("isBulk"), min(number)`
 }
 
 /** Some people of one event, with the channels that are on. */
@@ -80,7 +80,7 @@ const waitsFor = ({ eventId, ids, channels }: Readers, now: Date): Prisma.Sql =>
 /** All free derived messages of these readers, due or not, oldest first. */
 export const loadDerivedMails = (tx: Tx, readers: Readers, now: Date): Promise<DerivedMail[]> =>
   tx.$queryRaw<DerivedMail[]>`
-    SELECT m.id, m.kind, m.round, "dedupeKey", "urgentBy", "nextTryAt", payload, payload->>'pageOf' AS "participationId",
+    SELECT m.id, m.kind, m.round, "dedupeKey", "urgentBy", "isBulk", "nextTryAt", payload, payload->>'pageOf' AS "participationId",
       array_prepend(channel, fallback) AS route, ${IS_IN_DOUBT} AS "isInDoubt", ${DERIVED_SUBJECT} AS subject
     FROM "OutboxMessage" m JOIN "Event" e ON e.id = ${readers.eventId} WHERE ${waitsFor(readers, now)} ORDER BY m.number`
 
@@ -125,6 +125,7 @@ function changedRow(backlog: Reworded): object {
     // Under its old id the other side would drop it as a repeat.
     newId: survivor.isInDoubt && mails.length > 1 ? newId() : null,
     urgentBy: mails.findLast(({ urgentBy }) => urgentBy !== null)?.urgentBy,
+    isBulk: mails.every(({ isBulk }) => isBulk),
     nextTryAt: new Date(Math.min(...mails.map(({ nextTryAt }) => nextTryAt.getTime()))),
   }
 }
@@ -147,9 +148,9 @@ export async function saveReworded(tx: Tx, backlogs: readonly Reworded[]): Promi
     changedRow,
     (rows) => tx.$executeRaw`
       UPDATE "OutboxMessage" m SET id = coalesce("newId", m.id), payload = m.payload || fresh.payload,
-        "urgentBy" = fresh."urgentBy", "nextTryAt" = fresh."nextTryAt",
+        "urgentBy" = fresh."urgentBy", "isBulk" = fresh."isBulk", "nextTryAt" = fresh."nextTryAt",
         "unsureAt" = CASE WHEN "newId" IS NULL THEN "unsureAt" END, "lockedUntil" = CASE WHEN "newId" IS NULL THEN "lockedUntil" END
-      FROM json_to_recordset(${JSON.stringify(rows)}::json) fresh(id text, "newId" text, payload jsonb, "urgentBy" text, "nextTryAt" timestamptz)
+      FROM json_to_recordset(${JSON.stringify(rows)}::json) fresh(id text, "newId" text, payload jsonb, "urgentBy" text, "isBulk" boolean, "nextTryAt" timestamptz)
       WHERE m.id = fresh.id`,
   )
 }

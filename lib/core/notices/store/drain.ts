@@ -15,6 +15,7 @@ import { storable } from "@/lib/kernel/storable"
 import type { Mail, MailTransport, SendFailure, SendResult } from "@/lib/platform/channels/sender"
 import { failureOf } from "@/lib/platform/channels/sender"
 import { db, transaction } from "@/lib/platform/db"
+import { giveWay } from "@/lib/platform/give-way"
 import { messageIdFor } from "@/lib/platform/mail"
 import { loadMailRenderer, type MailRenderer } from "../queries/mail-renderer"
 import type { Blame } from "../rules/blame"
@@ -78,6 +79,7 @@ export async function drainOutbox(
     const render =
       channel === "mail" ? await loadMailRenderer(payloads.filter((payload) => payload !== undefined)) : null
     for (const [index, row] of batch.entries()) {
+      await giveWay()
       if (clock() >= addSeconds(taken, BATCH_SECONDS)) {
         await putBack(batch.slice(index), clock())
         break

@@ -19,6 +19,7 @@ export type OutgoingMail = {
   round?: string
   urgentBy?: string
   orderKey?: string
+  isBulk?: boolean
   nextTryAt?: Date
 }
 
@@ -39,9 +40,9 @@ export async function enqueue(tx: Tx, messages: readonly OutgoingMail[], now: Da
     rows.map(({ dedupeKey }) => dedupeKey),
   )
   return tx.$executeRaw`
-      INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "urgentBy", "orderKey", channel, fallback, round, "nextTryAt", "createdAt", "byJob")
+      INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "urgentBy", "orderKey", channel, fallback, round, "isBulk", "nextTryAt", "createdAt", "byJob")
       SELECT id, kind, "dedupeKey", payload, "urgentBy", "orderKey", coalesce(channel, 'mail'), coalesce(fallback, '{}'), coalesce(round, ''),
-        coalesce("nextTryAt", ${now}), ${now}, ${isInJob()}
+        coalesce("isBulk", false), coalesce("nextTryAt", ${now}), ${now}, ${isInJob()}
       FROM json_populate_recordset(NULL::"OutboxMessage", ${JSON.stringify(rows)}::json)
       ${isInJob() ? unlessSentBeforeRestore(now) : Prisma.empty} ON CONFLICT DO NOTHING`
 }

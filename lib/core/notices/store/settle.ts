@@ -31,8 +31,8 @@ export async function giveUp(which: Prisma.Sql, reason: string, now: Date): Prom
       UPDATE "HeardFact" fact SET "copiedFor" = '{unsure}' FROM failed
       WHERE "unsureAt" IS NOT NULL AND "participationId" = payload->>'pageOf' AND fact.round = failed.round AND "copiedFor" = '{}'
     ), listed AS (${LIST_FAILED})
-    INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, channel, fallback, round, "urgentBy", paused, "nextTryAt", "createdAt")
-    SELECT id || '-' || fallback[1], kind, "dedupeKey" || ':' || fallback[1], payload, fallback[1], fallback[2:], round, "urgentBy", paused, ${now}, ${now}
+    INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, channel, fallback, round, "urgentBy", "isBulk", paused, "nextTryAt", "createdAt")
+    SELECT id || '-' || fallback[1], kind, "dedupeKey" || ':' || fallback[1], payload, fallback[1], fallback[2:], round, "urgentBy", "isBulk", paused, ${now}, ${now}
     FROM failed WHERE fallback <> '{}' ON CONFLICT DO NOTHING`
 }
 

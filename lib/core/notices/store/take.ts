@@ -24,7 +24,7 @@ export type TakenMessage = Pick<
   "id" | "dedupeKey" | "payload" | "attempts" | "urgentBy" | "unsureAt" | "refusedAt" | "fallback"
 >
 
-export const SENDING_ORDER = Prisma.sql`"urgentBy" IS NULL, "orderKey" IS NOT NULL, number`
+export const SENDING_ORDER = Prisma.sql`"urgentBy" IS NULL, "orderKey" IS NOT NULL, "isBulk", number`
 
 /** SQL condition: the message waits, is not paused, and no server is sending it. */
 export const isFree = (now: Date): Prisma.Sql => Prisma.sql`"sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused
@@ -63,7 +63,7 @@ export const roomLeft = async (
       }))
 
 /**
- * Marks up to `most` due messages of a channel as being sent and returns them, urgent ones first; none during a pause or after a restore. All
+ * Marks up to `most` due messages of a channel as being sent and returns them, urgent ones first and large rounds last; none during a pause or after a restore. All
  * servers together take no more than the limits allow, of messages with one order key only the oldest, and one at a time to one phone.
  * Moments further ahead than any of ours come from before the clock was set back, and do not count: no message is put off for longer
  * than a day.

@@ -24,8 +24,8 @@ import { withdrawReplaced } from "./withdraw"
 
 /** From so many people on, messages wait for UNDO_SECONDS. */
 const MASS = 20
-/** A round to more people than this is left to the worker to word, if it has a `head`. */
-const WORDED_AT_ONCE = 50
+/** A round to more people than this leaves after smaller ones, and is left to the worker to word if it has a `head`. */
+const SMALL_ROUND = 50
 
 type Telling = {
   /** Names the round, its noun first ("duty:…"). Nobody gets two messages for one key. */
@@ -145,7 +145,8 @@ export async function tellPeople(
     reached.map(({ id }) => id),
   )
   const writeMail = await loadMailWriter(tx, event, heard && now)
-  const markMail = head && reached.length > WORDED_AT_ONCE && (await loadMailMarker(tx, event))
+  const isBulk = reached.length > SMALL_ROUND
+  const markMail = head && isBulk && (await loadMailMarker(tx, event))
   const quiet = quietHoursOf(event)
   const round = {
     kind: key.split(":")[0] ?? "",
@@ -163,6 +164,7 @@ export async function tellPeople(
       ...round,
       channel,
       fallback,
+      isBulk,
       dedupeKey: keyOf?.(id) ?? `${key}:${id}`,
       payload: { ...mail, letterId },
     }

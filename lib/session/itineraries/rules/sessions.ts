@@ -149,6 +149,13 @@ export function entriesIn(sessions: readonly Session[], id: string): ItineraryEn
   return isCalled ? entries.sort((a, b) => a.startsAt.localeCompare(b.startsAt)) : entries
 }
 
+/** Whether somebody has more than one session that takes place. It stops at the second. */
+export function hasSeveralSessions(sessions: readonly Session[], id: string): boolean {
+  const isOwn = (session: Session): boolean => !session.line.cancelled && entryOf(session, id) !== undefined
+  const first = sessions.findIndex(isOwn)
+  return first >= 0 && sessions.some((session, at) => at > first && isOwn(session))
+}
+
 export const lineOf = (meeting: SnapshotMeeting, room: Room | undefined): Line => ({
   meetingId: meeting.id,
   title: meeting.title,

@@ -1,4 +1,3 @@
-import { setImmediate as letOthersRun } from "node:timers/promises"
 import { openChannels, routedPeople } from "@/lib/core/channels/queries"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -23,6 +22,7 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx, transaction } from "@/lib/platform/db"
+import { giveWay } from "@/lib/platform/give-way"
 import { detachEntries, settleEntries } from "@/lib/session/invitations/store/waiting-entries"
 import { loadNews } from "../queries/news"
 import { messageOf } from "../rules/news"
@@ -91,7 +91,7 @@ async function wordSubject(context: Context, subject: string, mails: readonly De
       const payload = writeMail(recipient, survivor.kind, (locale) => wordBacklog(backlog, survivor, own(locale)))
       wording.reworded.push({ ...backlog, survivor, payload })
     } else wording.vanished.push(backlog)
-    await letOthersRun()
+    await giveWay()
   }
   return wording
 }

@@ -98,7 +98,7 @@ test.each([
   ],
   [
     "1月13日M改由他人主持，请您照常参加。",
-    "Please attend M on 13 Jan; you are no longer leading it.",
+    "You are no longer leading M on 13 Jan. It stays on your schedule.",
     {},
     { code: "role_changed", before: "CHAIR", role: "ATTEND" },
     false,

@@ -1,6 +1,7 @@
 // @module-tag long
 import { addMinutes } from "date-fns"
 import { expect, test } from "vitest"
+import { deliveriesFor } from "@/lib/core/notices/queries/deliveries"
 import { loadDerivedMails, lockUnchanged } from "@/lib/core/notices/store/derived-mail"
 import { db, transaction } from "@/lib/platform/db"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
@@ -72,9 +73,22 @@ test("a later message does not overtake one without words, but joins it", async 
   expect(await forum.publish()).toMatchObject({ mails: 1 })
   expect(await deliver(LATER)).toEqual([])
   const own = (await forum.send()).filter(({ to }) => to === "g0@example.org")
+  const { rounds } = await deliveriesFor(forum.actor, forum.eventId, { round: "", search: "" })
+  const { round } = rounds.find(({ count }) => count === 59)
+  expect(await deliveriesFor(forum.actor, forum.eventId, { round, search: "" })).toMatchObject({ joined: 1 })
   expect(own).toMatchObject([
     { subject: expect.stringContaining("Invitation"), text: expect.stringContaining("speak") },
   ])
+})
+
+test("the message of a small round leaves before those of a large one", async () => {
+  const forum = await largeForum()
+  await forum.publish()
+  const participationId = await forum.idOf(NAMES[40])
+  const { id: meetingId } = await db().meeting.findFirst({ where: { title: "Panel" } })
+  await db().meetingScope.create({ data: { meetingId, role: "CHAIR", kind: "PERSON", participationId } })
+  await forum.publish()
+  expect((await forum.send())[0].to).toBe("g40@example.org")
 })
 
 test("somebody who leaves the list gets no empty mail", async () => {
@@ -119,7 +133,7 @@ test("a session's chair and its other speaker hear of a new speaker, and the aud
   expect((await forum.send()).map(({ to, text }) => [to, text.includes(sentence) || text])).toMatchObject([
     ["g0@example.org", true],
     ["g1@example.org", true],
-    ["g2@example.org", expect.stringContaining("no longer a speaker")],
+    ["g2@example.org", expect.stringContaining("no longer speaking")],
     ["g3@example.org", expect.stringContaining("speak")],
   ])
 })

@@ -91,6 +91,7 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
               <label className="block px-4 py-2">
                 {[
                   t("progress", { done: shown.count - waiting, count: shown.count }),
+                  pageData.joined > 0 && t("joined", { count: pageData.joined }),
                   waiting > 0 && shown.paused && t("paused"),
                   shown.nextAt && shown.nextAt > clock.now() && t("goesOn", { time: when(shown.nextAt) }),
                   shown.urgentBy && shown.urgentBy !== THE_PROGRAM.name && t("urgentBy", { name: shown.urgentBy }),
