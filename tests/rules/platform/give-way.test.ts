@@ -14,7 +14,7 @@ async function settle() {
 }
 
 test("while a user writes, the steps of all jobs pass one at a time, and afterwards at once", async () => {
-  let commit
+  let commit = () => {}
   const write = withRightOfWay(() => new Promise((end) => (commit = end)))
   const passed = []
   const steps = [1, 2, 3].map((step) => asJob(giveWay).then(() => passed.push(step)))
