@@ -6,6 +6,11 @@ import type { Invitation } from "@/lib/kernel/joining/invitation"
 import { officeProfile } from "@/lib/kernel/office-profile"
 
 const MOST_LINKS = 10
+/** So many characters of a reply are shown. */
+const QUOTED = 300
+
+const meetCodeOf = ({ joinUrl }: JoinDetails): string | undefined =>
+  /^https:\/\/meet\.google\.com\/([a-z-]+)/.exec(joinUrl)?.[1]
 
 /** A pasted text as it was read, and the details that the form had `before`. */
 export type Pasted = Invitation & { text: string; before: JoinDetails }
@@ -16,7 +21,7 @@ type Props = { pasted: Pasted; onChoose: (details: JoinDetails) => void }
 
 /** Asks what a pasted text means: one of its links, or its invitation with or without a correction. The form cannot be saved without an answer. */
 export function JoinChoices({
-  pasted: { text, details, before, choices, corrections },
+  pasted: { text, details, before, choices, corrections, reply },
   onChoose,
 }: Props): ReactElement {
   const t = useTranslations("joining")
@@ -35,14 +40,28 @@ export function JoinChoices({
   )
   const codes = (version: JoinDetails, source: "reply" | "invitation" | "form"): ReactElement =>
     option(
-      t("codes", { number: version.joinNumber || "none", passcode: version.joinPasscode || "none", source }),
+      t("codes", {
+        number: version.joinNumber || meetCodeOf(version) || "none",
+        passcode: version.joinPasscode || "none",
+        source,
+        losesLink: String(source === "reply" && details.joinUrl !== "" && version.joinUrl === ""),
+      }),
       () => version,
     )
   return (
     <fieldset className="m-0 grid min-w-0 gap-1 rounded-md border border-line px-3 py-2 sm:col-span-2">
-      <legend className="px-1 font-semibold text-sm">{t(corrections.length > 0 ? "chooseCodes" : "choose")}</legend>
+      <legend className="float-left p-0 font-semibold text-sm">
+        {t(corrections.length > 0 ? "chooseCodes" : "choose")}
+      </legend>
       {corrections.length > 0 ? (
         <>
+          <blockquote className="m-0 line-clamp-4 whitespace-pre-line border-line border-l-2 pl-2 text-ink-2 text-sm [overflow-wrap:anywhere]">
+            {reply
+              .join("\n")
+              .replace(/\s*\n\s*/g, "\n")
+              .trim()
+              .slice(0, QUOTED)}
+          </blockquote>
           {corrections.map((version) => codes(version, "reply"))}
           {canJoinOnline(before) && hasSameCodes(details, before) ? null : codes(details, "invitation")}
           {canJoinOnline(before) ? codes(before, "form") : null}

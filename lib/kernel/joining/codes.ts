@@ -14,7 +14,8 @@ const LONGEST_PHRASE = 300
 const NUMBER_WORDS = String.raw`\bID\b|(?:meeting|webinar) (?:number|no\b)|access code`
 const NUMBER_LABEL = new RegExp(`${NUMBER_WORDS}|会议(?:号|号码|编号)?$|入会号`, "i")
 const PASSCODE_WORDS = `(?:new )?(?:(?:zoom|teams|webex|腾讯会议) ?)?(?:numeric )?(?:(?:meeting|webinar|event) )?(?:pass(?:code|word)|pwd?\\b)|(?:zoom|teams|webex) code|新?(?:会议|入会|参会)?(?:密码|口令)`
-export const NAMES_CODE = new RegExp(`${NUMBER_WORDS}|[会议]号|${PASSCODE_WORDS}`, "iu")
+export const NAMES_NUMBER = new RegExp(`${NUMBER_WORDS}|[会议]号`, "iu")
+export const NAMES_PASSCODE = new RegExp(PASSCODE_WORDS, "iu")
 const PASSCODE = new RegExp(
   String.raw`^(?:the )?(?:${PASSCODE_WORDS})(?: ?[:：] ?| ?(?=\d)|(?: is | ?[=–-] | |[是为] ?)(?=\S*\d))([!-~]{3,64}(?: ?[(（].*[)）])?)$`,
   "iu",

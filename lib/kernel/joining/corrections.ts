@@ -1,6 +1,6 @@
 // A reply may correct the invitation that it quotes, in any words. Its codes are therefore offered as choices, and never taken unasked.
 
-import { type Code, NAMES_CODE } from "./codes"
+import { type Code, NAMES_NUMBER, NAMES_PASSCODE } from "./codes"
 import { digitsOf, editJoinDetails, type JoinDetails, pickJoinDetails } from "./details"
 import { replaceLinks } from "./links"
 
@@ -17,7 +17,10 @@ const BARE_CODE = /(?<![\d+)][ -]?)(?:\d{6}|\d{3}[ -]\d{3,4}[ -]\d{3,4})(?![ -]?
 /** The lines that name a meeting ID or a passcode, look like one, have the `known` passcode, or follow such a line's colon. */
 export function linesAboutCodes(lines: readonly string[], known: string): string[] {
   const isAbout = (line: string): boolean =>
-    NAMES_CODE.test(line) || BARE_CODE.test(line) || (known !== "" && line.includes(known))
+    NAMES_NUMBER.test(line) ||
+    NAMES_PASSCODE.test(line) ||
+    BARE_CODE.test(line) ||
+    (known !== "" && line.includes(known))
   const leadsOn = (line = ""): boolean => /[:：]$/.test(line) && isAbout(line)
   return lines
     .map((line) => replaceLinks(line, " ").trim())
@@ -53,17 +56,21 @@ export function findCorrections(
   const numbers = quotedNumber
     ? others("number", text.match(MEETING_NUMBER), (value) => digitsOf(value) === digitsOf(quotedNumber))
     : []
+  // In "the ID ends in 9067", the digits are no passcode.
+  const isAboutNumberAlone = NAMES_NUMBER.test(text) && !NAMES_PASSCODE.test(text)
   const passcodes =
-    quoted.joinPasscode || quotedNumber
+    (quoted.joinPasscode || quotedNumber) && !isAboutNumberAlone
       ? others("passcode", text.replace(MEETING_NUMBER, " ").match(PASSCODE), (value) =>
           [quoted.joinPasscode, digitsOf(quotedNumber)].some((known) => known.includes(value)),
         )
       : []
   if (numbers.length === 0) return passcodes.map((joinPasscode) => editJoinDetails(quoted, { joinPasscode }))
-  const withEach = passcodes.length > 0 ? passcodes : [...new Set([quoted.joinPasscode, ""])]
-  return numbers.flatMap((joinNumber) =>
-    withEach.map((joinPasscode) =>
-      editJoinDetails({ ...quoted, joinNumber: quotedNumber }, { joinNumber, joinPasscode }),
-    ),
-  )
+  const withCodes = (joinNumber: string, joinPasscode: string): JoinDetails[] => {
+    const renumbered = editJoinDetails({ ...quoted, joinNumber: quotedNumber }, { joinNumber, joinPasscode })
+    if (renumbered.joinUrl || !quoted.joinUrl) return [renumbered]
+    // A link that does not show its ID may be right, with the ID mistyped beside it.
+    return [{ ...editJoinDetails(quoted, { joinPasscode }), joinNumber, joinDialIn: renumbered.joinDialIn }, renumbered]
+  }
+  const withEach = passcodes.length > 0 ? passcodes : [quoted.joinPasscode]
+  return numbers.flatMap((joinNumber) => withEach.flatMap((joinPasscode) => withCodes(joinNumber, joinPasscode)))
 }

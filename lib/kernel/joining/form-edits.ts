@@ -35,11 +35,16 @@ export function withPasted(present: JoinDetails, linked: JoinDetails, pasted: Jo
     : pasted
 }
 
+const hostOf = (link: string): string => link.split("/")[2] ?? ""
+
+/** The words that name the service of a link. */
+const serviceOf = (link: string): string => hostOf(link).replace("tencent", "腾讯会议").replaceAll(".", " ")
+
 /** What the `present` details would be with the codes in a reply. */
 const correct = (present: JoinDetails, reply: readonly string[]): JoinDetails[] =>
-  findCorrections(present, reply, findCodes(reply, "")).map((corrected) => withService(corrected, present.joinNumber))
-
-const hostOf = (link: string): string | undefined => link.split("/")[2]
+  findCorrections(present, reply, findCodes(reply, "")).map((corrected) =>
+    corrected.joinUrl ? corrected : withService(corrected, `${present.joinNumber} ${serviceOf(present.joinUrl)}`),
+  )
 
 /** An earlier reply may have corrected the quoted invitation already, so the new one is also applied to the `present` details. */
 function withPresentCorrected(invitation: Invitation, present: JoinDetails): Invitation {
@@ -62,7 +67,7 @@ export function readPasted(text: string, present: JoinDetails, country: string):
   // A text that names its service may be about another one, whose ID must not go into this link.
   const isOwnInvitation =
     digitsOf(details.joinNumber) !== digitsOf(present.joinNumber) && findService(details.joinNumber)
-  return { ...invitation, details: present, corrections: isOwnInvitation ? [details] : corrections }
+  return { ...invitation, details: present, reply: [text], corrections: isOwnInvitation ? [details] : corrections }
 }
 
 /** The details for one of a text's links. Where it has the invitations of several meetings, those are the ones below that link. */

@@ -345,20 +345,8 @@ const quoting = (reply: string, name: string, mark: string) =>
 
 const REPLIES = [
   ["Use my room instead:\nMeeting ID: 855 7700 6611\nPasscode: 246810", [["855 7700 6611", "246810"]]],
-  [
-    "会议号改为555-108-776，密码不变",
-    [
-      ["555-108-776", "OLD"],
-      ["555-108-776", ""],
-    ],
-  ],
-  [
-    "Please use meeting ID 271 999 000 111 instead",
-    [
-      ["271 999 000 111", "OLD"],
-      ["271 999 000 111", ""],
-    ],
-  ],
+  ["会议号改为555-108-776，密码不变", [["555-108-776", "OLD"]]],
+  ["Please use meeting ID 271 999 000 111 instead", [["271 999 000 111", "OLD"]]],
   ["New passcode: 246810", [["OLD", "246810"]]],
   ["The passcode should be 448812. See you at 14:30 on 12/03/2027.", [["OLD", "448812"]]],
   ["Passcode changed from OLD to 448812", [["OLD", "448812"]]],
@@ -368,13 +356,7 @@ const REPLIES = [
   ["Thanks, the passcode is correct. See you then.", [["OLD", "correct"]]],
   ["Sorry, I sent the wrong one. It is 662019.", [["OLD", "662019"]]],
   ["不是OLD，是8821", [["OLD", "8821"]]],
-  [
-    "刚才发错了，以这个为准：882-301-447",
-    [
-      ["882-301-447", "OLD"],
-      ["882-301-447", ""],
-    ],
-  ],
+  ["刚才发错了，以这个为准：882-301-447", [["882-301-447", "OLD"]]],
   ["As before, the passcode is OLD", []],
   ["See you in room 2041.\nNora, +44 20 7946 0018", []],
 ]
@@ -388,10 +370,15 @@ test.each(
   const old = detailsOf(name)
   for (const [reply, offered] of REPLIES) {
     const { details, corrections } = readInvitation(quoting(reply.replace("OLD", old.joinPasscode), name, mark))
-    const typed = offered.map(([number, passcode]) => {
+    const typed = offered.flatMap(([number, passcode]) => {
       const joinNumber = number.replace("OLD", old.joinNumber)
       const joinPasscode = passcode.replace("OLD", old.joinPasscode)
-      return { ...editJoinDetails(old, { joinNumber, joinPasscode }), joinNumber: expect.stringContaining(joinNumber) }
+      const edited = {
+        ...editJoinDetails(old, { joinNumber, joinPasscode }),
+        joinNumber: expect.stringContaining(joinNumber),
+      }
+      const withLink = { ...edited, joinUrl: editJoinDetails(old, { joinPasscode }).joinUrl }
+      return edited.joinUrl ? [edited] : [withLink, edited]
     })
     expect({ details, corrections }, reply).toEqual({ details: old, corrections: typed })
   }
@@ -404,7 +391,7 @@ test.each([
   ["The passcode 602417 is wrong, please use 918273.", ["841 0552 7396 918273"]],
   ["Old passcode: 602417\nNew passcode: 918273", ["841 0552 7396 918273"]],
   ["The passcode is wrong. I will send a new one.", ["841 0552 7396 wrong"]],
-  ["Correction - Meeting ID: 859 3301 7742, passcode unchanged.", ["859 3301 7742 602417", "859 3301 7742 "]],
+  ["Correction - Meeting ID: 859 3301 7742, passcode unchanged.", ["859 3301 7742 602417"]],
   ["Meeting ID: 859 3301 7742\nPasscode: 918273", ["859 3301 7742 918273"]],
 ])("the reply %j, pasted alone, is only offered, with a link to its meeting", (reply, offered) => {
   const zoom = detailsOf("zoom-17-numbers")
@@ -436,13 +423,25 @@ test("a second correction above the original invitation is offered with the firs
 })
 
 test("a part of the meeting ID is not offered as a passcode", () => {
-  expect(readPasted("Yes, the ID ends in 7396", detailsOf("zoom-17-numbers"), "").corrections).toEqual([])
+  for (const reply of ["Yes, the ID ends in 7396", "Typo in the ID, it ends 7369 not 7396."])
+    expect(readPasted(reply, detailsOf("zoom-17-numbers"), "")).toMatchObject({
+      corrections: [],
+      hasRemarkOnCodes: true,
+    })
 })
 
 test("a corrected ID without a link keeps the name of its service", () => {
   const present = readInvitation("#腾讯会议：583-204-111\n会议密码：2468").details
   const [corrected] = readPasted("会议号改为555-108-776", present, "").corrections
   expect(corrected).toMatchObject({ joinNumber: "555-108-776（腾讯会议）", joinPasscode: "2468" })
+})
+
+test("a link that does not show its ID can be kept with a corrected one, and its service is named without it", () => {
+  const present = detailsOf("tencent-two-links")
+  expect(readPasted("会议号发错了，应为412-558-930", present, "").corrections).toMatchObject([
+    { joinUrl: present.joinUrl, joinNumber: "412-558-930" },
+    { joinUrl: "", joinNumber: "412-558-930（腾讯会议）" },
+  ])
 })
 
 test("another Meet code is offered as its link, above the invitation and alone", () => {
