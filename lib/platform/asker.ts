@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks"
 import type { RequestListener } from "node:http"
+import { giveRightOfWay } from "./give-way"
 import { requestTurns } from "./request-turns"
 
 /** Who sent the request that is being answered. */
@@ -51,6 +52,7 @@ export function noteAskers(): RequestListener {
     const left = new AbortController()
     const answered = new Promise<void>((resolve) => response.once("close", resolve))
     const [path = ""] = (request.url ?? "").split("?")
+    if (!path.startsWith(BACKGROUND)) void giveRightOfWay(answered)
     let taken: Promise<void> | undefined
     const turn = (user: string): Promise<void> => {
       taken ??= takeTurn(path.startsWith(BACKGROUND) ? `${user} background` : user, answered)

@@ -7,7 +7,6 @@ import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import { watchPool } from "./database-presence"
 import { breakdownOf, isDeadlock } from "./db-errors"
 import { skipEmptyRelations } from "./empty-relations"
-import { withRightOfWay } from "./give-way"
 import { HANGS_AFTER } from "./hangs"
 import { log, reasonOf } from "./log"
 import { queriesInTurn } from "./one-at-a-time"
@@ -149,10 +148,8 @@ export async function inTransaction<O extends Outcome<unknown>>(
   options: { timeoutMs?: number } = {},
 ): Promise<O> {
   const { around } = surrounding.getStore() ?? {}
-  if (!around) return withRightOfWay(() => commitWork(work, options))
-  return (await withRightOfWay(() =>
-    around(work, (whole) => surrounding.run({}, () => commitWork(whole, options))),
-  )) as O
+  if (!around) return commitWork(work, options)
+  return (await around(work, (whole) => surrounding.run({}, () => commitWork(whole, options)))) as O
 }
 
 async function commitWork<O extends Outcome<unknown>>(

@@ -27,11 +27,12 @@ export function RemindButton({ eventId, noticeId, preview, maySend, remind }: Pr
   const t = useTranslations("notices")
   const locale = useLocale() as Locale
   const [open, setOpen] = useState(false)
-  const [exceptIds, setExceptIds] = useState<string[]>([])
+  const [exceptIds, setExceptIds] = useState<readonly string[]>([])
   const [search, setSearch] = useState("")
   const found = preview.owing.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase()))
   const action = useAction(remind, { done: (value) => t("reminded", value), onDone: () => setOpen(false) })
-  const owing = preview.owing.filter(({ id }) => !exceptIds.includes(id))
+  const except = new Set(exceptIds)
+  const owing = preview.owing.filter(({ id }) => !except.has(id))
   const units = owing.filter(({ owedNames }) => owedNames > 0).length
   const people = owing.length - units
   const label = t(preview.owing.every(({ owedNames }) => owedNames > 0) ? "remindUnits" : "remind")
@@ -39,16 +40,25 @@ export function RemindButton({ eventId, noticeId, preview, maySend, remind }: Pr
     ...(people > 0 ? [reminderWords(preview.title ?? preview.event, false, t)] : []),
     ...(units > 0 ? [reminderWords(preview.event, true, t)] : []),
   ]
+  const unsent = new Set(preview.unsentIds)
+  const unsentIds = preview.owing.map(({ id }) => id).filter((id) => unsent.has(id))
+  const begin = (): void => {
+    setExceptIds(unsentIds)
+    setOpen(true)
+  }
   const toggle = (id: string): void =>
     setExceptIds(exceptIds.includes(id) ? exceptIds.filter((other) => other !== id) : [...exceptIds, id])
   return (
     <>
-      <Button size="sm" onClick={() => setOpen(true)}>
+      <Button size="sm" onClick={begin}>
         {label}
       </Button>
       {open ? (
         <Dialog open onClose={() => setOpen(false)} title={label} lead={t("reminder.lead")}>
           <div className="flex flex-col gap-3">
+            {unsentIds.length > 0 ? (
+              <p className="m-0 text-amber">{t("reminder.unsent", { count: unsentIds.length })}</p>
+            ) : null}
             {preview.owing.length > SHOWN ? (
               <TextField
                 type="search"
@@ -59,7 +69,7 @@ export function RemindButton({ eventId, noticeId, preview, maySend, remind }: Pr
             ) : null}
             <div className="flex max-h-56 flex-wrap items-center gap-x-4 overflow-y-auto">
               {found
-                .filter(({ id }, at) => at < SHOWN || exceptIds.includes(id))
+                .filter(({ id }, at) => at < SHOWN || (except.has(id) && !unsent.has(id)))
                 .map(({ id, name }) => (
                   <CheckField key={id} label={name} checked={!exceptIds.includes(id)} onChange={() => toggle(id)} />
                 ))}
@@ -80,7 +90,7 @@ export function RemindButton({ eventId, noticeId, preview, maySend, remind }: Pr
                   <Button
                     tone="primary"
                     busy={action.busy}
-                    onClick={() => action.run({ eventId, noticeId, exceptIds })}
+                    onClick={() => action.run({ eventId, noticeId, exceptIds: [...exceptIds] })}
                   >
                     {people > 0 && units > 0
                       ? t("reminder.mixedSend", { people, units })

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises"
 import { expect, test, vi } from "vitest"
-import { giveWay, withRightOfWay } from "@/lib/platform/give-way"
+import { giveRightOfWay, giveWay } from "@/lib/platform/give-way"
 import { asJob } from "@/lib/platform/running-job"
 
 const pauses = vi.hoisted(() => [])
@@ -13,9 +13,9 @@ async function settle() {
   for (let turn = 0; turn < 5; turn++) await nextTurn()
 }
 
-test("while a user writes, the steps of all jobs pass one at a time, and afterwards at once", async () => {
-  let commit = () => {}
-  const write = withRightOfWay(() => new Promise((end) => (commit = end)))
+test("while a request is open, the steps of all jobs pass one at a time, and afterwards at once", async () => {
+  let answer = () => {}
+  const request = giveRightOfWay(new Promise((end) => (answer = end)))
   const passed = []
   const steps = [1, 2, 3].map((step) => asJob(giveWay).then(() => passed.push(step)))
   await giveWay()
@@ -24,15 +24,9 @@ test("while a user writes, the steps of all jobs pass one at a time, and afterwa
   pauses.shift()()
   await settle()
   expect(passed).toEqual([1])
-  commit()
-  await write
+  answer()
+  await request
   pauses.shift()()
   await Promise.all(steps)
   expect([passed, pauses]).toEqual([[1, 2, 3], []])
-})
-
-test("a job does not give way to its own write, nor to one that has failed", async () => {
-  await expect(withRightOfWay(() => Promise.reject(new Error("lost")))).rejects.toThrow("lost")
-  await asJob(() => withRightOfWay(giveWay))
-  expect(pauses).toEqual([])
 })

@@ -31,3 +31,12 @@ export async function loadOwing<Row extends Receipt>(
     return { ...first, owedNames: isUnnamed.has(first.participationId) ? rows.length : 0 }
   })
 }
+
+/** The participation ids of those whose first notice is still in the outbox. Callers check permissions. */
+export async function loadUnsentIds(eventId: string): Promise<string[]> {
+  const rows = await db().$queryRaw<{ id: string }[]>`
+    SELECT DISTINCT payload->>'pageOf' AS id FROM "OutboxMessage"
+    WHERE payload->>'eventId' = ${eventId} AND kind = 'notice' AND channel <> 'robot' AND "sentAt" IS NULL AND "failedAt" IS NULL
+      AND NOT EXISTS (SELECT FROM "NoticeRecipient" WHERE "participationId" = payload->>'pageOf' AND coalesce("mailedAt", "readAt") IS NOT NULL)`
+  return rows.map(({ id }) => id)
+}

@@ -9,6 +9,8 @@ export type Owing = { readonly id: string; readonly name: string; readonly owedN
 export type ReminderPreview = Readonly<Record<"event" | "when" | "place" | "deadline" | "contact", string>> & {
   readonly title: string | null
   readonly owing: readonly Owing[]
+  /** Their first notice has not left yet, so they begin unticked. */
+  readonly unsentIds?: readonly string[]
 }
 
 /** Title and text of a reminder of a notice, or of the event's plan. It names no version, because people were sent different ones. */

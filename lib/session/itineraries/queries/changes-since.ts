@@ -1,4 +1,4 @@
-import { PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
 import { holdsBeside } from "@/lib/core/presence/rules/remarks"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
 import type { DelegateActor } from "@/lib/kernel/actor"
@@ -29,10 +29,16 @@ async function loadRemarks(
   const all = versions.flatMap(({ number, publishedAt }, at) => {
     const changedAgain = changedFacts.filter(({ createdAt }) => publishedAt !== null && createdAt > publishedAt)
     const takenBack = new Set(versions.slice(at + 1).flatMap(({ lateChangeIds }) => lateChangeIds))
-    return (notified.get(number ?? 0) ?? [])
-      .filter((change) => change.code === "late_change")
-      .filter(({ changeId }) => !changeId || !takenBack.has(changeId))
-      .filter((line) => !changedAgain.some((fact) => fact.part === line.part && fact.key === line.about))
+    return (
+      (notified.get(number ?? 0) ?? [])
+        .filter((change) => change.code === "late_change")
+        .filter(({ changeId }) => !changeId || !takenBack.has(changeId))
+        .filter(
+          (line) => !changedAgain.some(({ part, key }) => part === (line.part ?? REMARK_PART) && key === line.about),
+        )
+        // The schedule itself shows such a role, and who has it now.
+        .filter(({ part, about }) => !(part && about?.startsWith("role ")))
+    )
   })
   const absences = await db().presence.findMany({ where: { participationId, endedAt: null, decision: "APPROVED" } })
   return all
@@ -47,13 +53,24 @@ function asLastKnown(change: Change, entries: readonly ItineraryEntry[]): Change
   return { ...change, title, startsAt }
 }
 
+/** A first notice that waits in the outbox takes in later versions. This is the one that it had when it left, or 0. */
+async function loadVersionFirstHeard({ participationId, eventId }: DelegateActor): Promise<number> {
+  const [row] = await db().$queryRaw<{ number: number | null }[]>`
+    SELECT max(number) AS number FROM "PlanVersion" WHERE "eventId" = ${eventId} AND "publishedAt" < (
+      SELECT CASE WHEN r."mailedAt" IS NOT NULL THEN least(r."mailedAt", r."readAt") END
+      FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
+      WHERE r."participationId" = ${participationId} AND n.kind = 'PUBLISHED' ORDER BY n.id LIMIT 1)`
+  return row?.number ?? 0
+}
+
 /**
- * The changes for the delegate since the version they acknowledged (知道了), or since the first version. Empty when
+ * The changes for the delegate since the version they acknowledged (知道了), or since that of their first notice. Empty when
  * that version did not list them, because then everything is new. What a later change has outdated is left out.
  */
 export async function changesSince(delegate: DelegateActor, part: OwnPart, seenVersion: number): Promise<Change[]> {
-  const baseline = Math.max(1, seenVersion)
-  if (!part.version || part.version.number <= baseline) return []
+  if (!part.version || part.version.number <= Math.max(1, seenVersion)) return []
+  const baseline = Math.max(1, seenVersion, await loadVersionFirstHeard(delegate))
+  if (part.version.number <= baseline) return []
   const before = await loadEarlierEntries(db(), delegate, baseline)
   // A change of joining details is said without them, so a slip's page says it too.
   const whole = delegate.bySlip ? await ownPart({ ...delegate, bySlip: false }) : part

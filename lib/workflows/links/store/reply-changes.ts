@@ -75,9 +75,9 @@ async function report(tx: Tx, holder: DelegateActor, changes: readonly ReplyChan
 
 /** A guest list confirms a no by a message of its own (`confirmDecline`), which says how to take it back. */
 async function isNoConfirmed(holder: DelegateActor, changes: readonly ReplyChange[], since: Date): Promise<boolean> {
-  if (!changes.every(({ after }) => after?.state === "LEAVE")) return false
+  if (!changes.some(({ after }) => after?.state === "LEAVE")) return false
   const payload = { path: ["pageOf"], equals: holder.participationId }
-  const where = { sentAt: null, createdAt: { gte: since }, payload, dedupeKey: { startsWith: "place:" } }
+  const where = { createdAt: { gte: since }, payload, dedupeKey: { startsWith: "place:" } }
   return (await db().outboxMessage.count({ where })) > 0
 }
 

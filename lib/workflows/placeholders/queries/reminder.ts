@@ -1,6 +1,6 @@
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { replyDeadlineIn } from "@/lib/core/meetings/rules/note-times"
-import { loadOwing } from "@/lib/core/notices/queries/owing"
+import { loadOwing, loadUnsentIds } from "@/lib/core/notices/queries/owing"
 import { receiptLines } from "@/lib/core/notices/queries/receipts"
 import { type NamedRecipient, recipientNames } from "@/lib/core/notices/rules/names"
 import type { ReminderPreview } from "@/lib/core/notices/rules/reminder"
@@ -45,6 +45,7 @@ export async function loadReminderPreview(
   const due = notice?.answerBy ?? instantOfField(replyDeadlineIn(meeting?.note ?? "", event.startsOn), zone)
   return {
     owing,
+    unsentIds: await loadUnsentIds(eventId),
     event: isSmallMeeting(event) ? event.title : event.shortTitle,
     title: asked?.title ?? null,
     deadline: due && due > now ? dayAndTime(due, zone, locale) : "",

@@ -4,6 +4,8 @@ import { expect, test } from "vitest"
 import { deliveriesFor } from "@/lib/core/notices/queries/deliveries"
 import { loadDerivedMails, lockUnchanged } from "@/lib/core/notices/store/derived-mail"
 import { db, transaction } from "@/lib/platform/db"
+import { changesSince } from "@/lib/session/itineraries/queries/changes-since"
+import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { listChanges } from "@/lib/workflows/review/queries/changes"
 import { previewInput } from "@/lib/workflows/review/schema"
@@ -89,6 +91,19 @@ test("the message of a small round leaves before those of a large one", async ()
   await db().meetingScope.create({ data: { meetingId, role: "CHAIR", kind: "PERSON", participationId } })
   await forum.publish()
   expect((await forum.send())[0].to).toBe("g40@example.org")
+})
+
+test("the page of somebody whose invitation took a move in names no earlier time", async () => {
+  const forum = await largeForum()
+  await forum.publish()
+  await forum.moveKeynote()
+  await forum.publish()
+  const participationId = await forum.idOf(NAMES[0])
+  const reader = { kind: "delegate", eventId: forum.eventId, participationId, name: NAMES[0] }
+  const shown = async () => (await changesSince(reader, await ownPart(reader), 0)).map(({ code }) => code)
+  expect(await shown()).toEqual(["time_changed"])
+  await forum.send()
+  expect(await shown()).toEqual([])
 })
 
 test("somebody who leaves the list gets no empty mail", async () => {
