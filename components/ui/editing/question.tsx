@@ -106,7 +106,6 @@ function ConsequencesDialog({
   answer: Open["answer"]
 }): ReactNode {
   const t = useTranslations("audit.consequences")
-  const locale = useLocale()
   return (
     <Dialog
       open
@@ -122,17 +121,22 @@ function ConsequencesDialog({
         </>
       }
     >
-      {consequences.parts.map(({ title, lines }) => (
-        <section key={textIn(title, locale)}>
-          <h3 className="m-0 font-semibold text-[16px]">{textIn(title, locale)}</h3>
-          <ul className="my-1 list-disc pl-5">
-            {lines.map((line, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: the list does not change while it is shown
-              <li key={index}>{textIn(line, locale)}</li>
-            ))}
-          </ul>
-        </section>
-      ))}
+      <ConsequenceList parts={consequences.parts} />
     </Dialog>
   )
+}
+
+export function ConsequenceList({ parts }: Pick<Consequences, "parts">): ReactNode {
+  const locale = useLocale()
+  return parts.map(({ title, lines }) => (
+    <section key={textIn(title, locale)}>
+      <h3 className="m-0 font-semibold text-[16px]">{textIn(title, locale)}</h3>
+      <ul className="my-1 list-disc pl-5">
+        {lines.map((line, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the list does not change while it is shown
+          <li key={index}>{textIn(line, locale)}</li>
+        ))}
+      </ul>
+    </section>
+  ))
 }

@@ -85,6 +85,8 @@ export type Change = {
   /** Those of them that go to another time or room, or are cancelled. */
   readonly moved: readonly MeetingPlan[]
   readonly absence: Absence | null
+  /** Whom the user has named for all roles of the absent person. */
+  readonly standInId?: string
   readonly renaming: Renaming | null
   readonly lostRoom: { readonly roomId: string; readonly slot: Interval } | null
   /** Empty for the answers that come before the seats. */

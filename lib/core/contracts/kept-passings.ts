@@ -7,8 +7,10 @@ export const keptPassings = z.array(
     key: z.string(),
     name: z.record(z.string(), z.string()),
     meetingId: z.string().optional(),
+    at: z.string().optional(),
     from: person,
     to: person.nullable(),
     memo: z.unknown().optional(),
   }),
 )
+export type KeptPassing = z.output<typeof keptPassings>[number]

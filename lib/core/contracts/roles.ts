@@ -1,4 +1,5 @@
 import { z } from "zod"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import type { Participant } from "@/lib/core/people/schema"
 import { NAME_LIMIT } from "@/lib/core/people/schema/fields"
@@ -33,10 +34,13 @@ export type Role = {
   readonly key: string
   /** As the office calls it: "第一次全体会议主持人". */
   readonly name: Worded
-  /** News of the role lapses with this meeting. */
+  /** When it is needed: at this meeting, with which its news lapses, or at this moment. With neither, throughout the event. */
   readonly meetingId?: string
+  readonly at?: Date
   /** Who may take it over, the most suitable first. The first is proposed; a substitute among them goes before all. */
   readonly successors: readonly Participant[]
+  /** Who else can be chosen. None of them is proposed. */
+  readonly further?: readonly Participant[]
   /**
    * Without a successor the role stays with the absent person, as an open line, unless it can be empty. "usual": nobody but a
    * substitute is proposed for it, as for a helper.
@@ -96,16 +100,20 @@ export function staffAmong(people: readonly Participant[], { groupId }: Particip
   return [...new Set([...staff.filter((other) => other.groupId === groupId), ...staff])]
 }
 
-/** Who takes a role over: whom the user chose, or else who is proposed. */
-export function successorOf(
-  { absence, chosen }: Change,
-  { key, successors, empty, personal }: Role,
-): Participant | null {
+export const neededAt = (occasion: Occasion): Pick<Role, "meetingId" | "at"> =>
+  occasion instanceof Date ? { at: occasion } : { meetingId: occasion?.id }
+
+const eligibleFor = ({ successors, further = [] }: Role): Participant[] => [...new Set([...successors, ...further])]
+
+/** Who takes a role over: whom the user chose for it or for all roles, or else who is proposed. */
+export function successorOf({ absence, chosen, standInId }: Change, role: Role): Participant | null {
+  const { key, successors, empty, personal } = role
   const wanted = chosen(key)
   if (wanted === "") return null
-  const among = (id: string | undefined) => successors.find((other) => other.id === id)
+  const eligible = eligibleFor(role)
+  const among = (id: string | undefined) => eligible.find((other) => other.id === id)
   const proposed = personal || empty === "usual" ? undefined : successors[0]
-  return among(wanted) ?? among(absence?.substitute?.id) ?? proposed ?? null
+  return among(wanted) ?? among(standInId) ?? among(absence?.substitute?.id) ?? proposed ?? null
 }
 
 /** The same, or else the new name that the user has typed. It has the id "" until the answer is applied. */
@@ -141,17 +149,19 @@ const leftToNoun = ({ toldBy }: Roles, lines: readonly Told[]): Told[] =>
     return part ? { ...line, part, about: `role ${line.about}` } : line
   })
 
-function choiceOf({ name, successors, empty, takesNew }: Role, to: Named | null): AnswerLine["choice"] {
-  const people = preferring(successors, [to?.id]).map(({ id, name: own, unit, post, groupShortName }) => ({
-    id,
-    name: own,
-    unit: unit || groupShortName,
-    post,
-  }))
+/** People as a picker offers them. */
+export const offeredPeople = (people: readonly Participant[]): (Candidate & Record<"unit" | "post", string>)[] =>
+  withSearchKeys(
+    people.map(({ id, name, unit, post, groupShortName }) => ({ id, name, unit: unit || groupShortName, post })),
+  )
+
+function choiceOf(role: Role, to: Named | null): AnswerLine["choice"] {
+  const { name, empty, takesNew } = role
+  const people = offeredPeople(preferring(eligibleFor(role), [to?.id]))
   const nobody = { value: "", label: say((t) => t(empty ? "role.nobody" : "role.later")) }
   const choice = { label: name, value: to ? to.id || NEW_NAME + to.name : "" }
-  if (takesNew) return { ...choice, options: [nobody], people: withSearchKeys(people), takesNew }
-  if (people.length > LISTED) return { ...choice, options: [nobody], people: withSearchKeys(people) }
+  if (takesNew) return { ...choice, options: [nobody], people, takesNew }
+  if (people.length > LISTED) return { ...choice, options: [nobody], people }
   const options = people.map(({ id, name: own, unit, post }) => ({
     value: id,
     label: inEveryLanguage(() => [own, unit, post].filter(Boolean).join(" ")),
@@ -174,7 +184,18 @@ function proposalOf(change: Change, from: Named, role: Role) {
   return {
     line: { ...line, tone, choice },
     told,
-    passings: [{ key, name, meetingId: role.meetingId, from, to: to && named(to), memo, back: false }],
+    passings: [
+      {
+        key,
+        name,
+        meetingId: role.meetingId,
+        at: role.at?.toISOString(),
+        from,
+        to: to && named(to),
+        memo,
+        back: false,
+      },
+    ],
   }
 }
 
@@ -232,7 +253,7 @@ async function renamingAnswer(roles: Roles, change: Change, tx: Tx): Promise<Ans
 
 /**
  * The answer to leave for roles that pass to a successor: a line with a choice for each, notices to whoever gains or loses one,
- * and the way back. A role that has changed hands again since is left alone by the undo, which says so.
+ * and the way back, which the end of a cover takes too. A role that has changed hands again since is left alone, with a warning.
  */
 export const passingRoles = (roles: Roles): Responder => ({
   ...pick(roles, ["title", "page", "beforeSeats", "holders"]),

@@ -75,8 +75,8 @@ export const decideInput = decisionFields.extend({
 
 /** A leave, or a place on the list. */
 export const periodInput = z.object({ eventId: idInput, id: idInput })
-/** `resumesWork`: the tasks and shifts that were handed over go back to the person. */
-export const returnInput = periodInput.extend({ resumesWork: z.boolean().optional() })
+/** `keptIds`: the covers whose roles stay with their stand-ins. */
+export const returnInput = periodInput.extend({ keptIds: z.array(idInput).max(1000).default([]) })
 /** Its corrected beginning and end, as "2027-01-12T08:30". */
 export const correctPeriodInput = periodInput.extend({
   from: z.string().max(20).default(""),

@@ -1,7 +1,15 @@
+import { AWAY, DETAILS, GONE } from "@/lib/core/contracts/change-kinds"
 import type { Noun } from "@/lib/core/contracts/noun"
 import { lateChangeTables } from "./tables"
 
 export const lateChange = {
   name: "late-change",
   tables: lateChangeTables,
+  changes: [
+    { kinds: [...AWAY, "removed", ...GONE], tables: "Cover", followedBy: "lib/workflows/late-change/store/covers.ts" },
+    {
+      kinds: ["added", ...DETAILS],
+      notConcerned: "A cover has the ids of its people, and ends only when its holder is back.",
+    },
+  ],
 } satisfies Noun

@@ -88,10 +88,11 @@ const whatHappened = z.discriminatedUnion("what", [
 export type WhatHappened = z.output<typeof whatHappened>
 
 type OfPlace = Extract<WhatHappened["what"], "seat" | "time" | "hall" | "days">
-export const isOfTimeOrRoom = (what: WhatHappened["what"]): what is Exclude<OfPlace, "seat"> =>
+export const isOfTimeOrRoom = (what: WhatHappened["what"] | "return"): what is Exclude<OfPlace, "seat"> =>
   what === "time" || what === "hall" || what === "days"
 /** It is about a seat, a meeting, a room or the event's days, and not about a person. */
-export const isOfPlace = (what: WhatHappened["what"]): what is OfPlace => what === "seat" || isOfTimeOrRoom(what)
+export const isOfPlace = (what: WhatHappened["what"] | "return"): what is OfPlace =>
+  what === "seat" || isOfTimeOrRoom(what)
 
 /** What happens to a person, and not to a room, a seat or a meeting. */
 export type ToPerson = Exclude<WhatHappened, { what: OfPlace }>

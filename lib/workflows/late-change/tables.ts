@@ -1,4 +1,4 @@
-import { account, inEvent, personal, prose } from "@/lib/kernel/tables/columns"
+import { account, inEvent, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 import { lateChangeWithout } from "./rules/erased"
 
@@ -13,5 +13,9 @@ export const lateChangeTables = {
       undoneByName: account(),
     },
     { internal: "at byId undoneAt" },
+  ),
+  Cover: localTable(
+    { ...inEvent, holderId: of("Participation"), standInId: perhaps("Participation"), name: prose(), memo: prose() },
+    { internal: "handler key meetingId at changeId" },
   ),
 }

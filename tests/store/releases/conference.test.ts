@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest"
 import { loadBackup } from "@/lib/cli/backup-load"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { setOfficeProfile } from "@/lib/kernel/office-profile"
 import { verifyBackup } from "@/lib/platform/backup/file"
 import { clock } from "@/lib/platform/clock"
@@ -10,6 +11,7 @@ import { closeDb, db } from "@/lib/platform/db"
 import { migrate } from "@/lib/platform/migrate"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { previewReturn } from "@/lib/workflows/editing/store/preview-return"
 import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
@@ -199,6 +201,16 @@ describe.each(releasesAfter("36f3aca5a"))("the English demo of %s, with unfinish
     })
     expect(speakers.map(({ participation }) => participation.person.name)).toEqual(["Nia Chaudhry"])
     expect(await scheduleOf("Grace Linley")).toContain("01-16T09:30 Opening plenary")
+  })
+
+  it("would give the absent speaker her talk back on her return", async () => {
+    const where = { participation: { person: { name: "Fatima Noor" } }, decision: "APPROVED", endedAt: null }
+    const { id, saidAt, participation } = await db().presence.findFirstOrThrow({
+      where,
+      include: { participation: true },
+    })
+    const preview = await previewReturn(THE_PROGRAM, { eventId: participation.eventId, id }, saidAt)
+    expect(preview).toMatchObject({ value: { roles: [{ standIn: "Nia Chaudhry" }] } })
   })
 
   it("keeps the series with its skipped and its moved date", async () => {

@@ -33,6 +33,7 @@ export const otherInputs: Record<string, Trial> = {
   sendNoticeAction: { input: { eventId, title: "通知", body: "请到会", audience: { everybody: true } } },
   enterAnswerAction: { input: { recipientId, answer: "ATTEND" } },
   decideAction: { input: { presenceId: leaveId, decision: "APPROVED" } },
+  previewReturnAction: { input: { eventId, id: leaveId }, mayRefuse: ["no_such_leave"] },
   recordReturnAction: { input: { eventId, id: leaveId }, mayRefuse: ["no_such_leave"] },
   correctLeavePeriodAction: { input: { eventId, id: leaveId }, mayRefuse: ["no_such_leave", "period_not_past"] },
   correctListedPeriodAction: { input: { eventId, id: personId }, mayRefuse: ["period_not_past"] },

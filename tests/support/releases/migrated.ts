@@ -93,6 +93,8 @@ const REWRITTEN: Readonly<Record<string, RegExp>> = {
   "0145": /"marks": \{"list"/,
   // Undo steps with lists of sign-ups, which tests/store/core/meetings/sign-up-lists.test.ts undoes.
   "0147": /"ref": "[^"]+", "kind": "PERSON"/,
+  // The roles that a standing absence has passed on are covers.
+  "0160": /"by": "meetings\.roles"/,
 }
 
 export const isRewrittenSince = (schema: string, cell: string): boolean =>

@@ -19,10 +19,12 @@ type Props = {
   now: Date
   /** Lists only the people with these participation ids. */
   only?: ReadonlySet<string>
+  /** One column, with the people to ring above the text for the group. */
+  callsFirst?: boolean
 }
 
 /** An event's waiting matters within one of its pages. Callers check access to the event. */
-export async function EventUntold({ actor, eventId, matters, now, only }: Props): Promise<ReactNode> {
+export async function EventUntold({ actor, eventId, matters, now, only, callsFirst }: Props): Promise<ReactNode> {
   const [t, reseated, posted] = await Promise.all([
     getTranslations("byHand"),
     loadQuietlyReseated(eventId, only),
@@ -43,6 +45,7 @@ export async function EventUntold({ actor, eventId, matters, now, only }: Props)
           matter={matter}
           now={now}
           only={only}
+          callsFirst={callsFirst}
           tone={at === 0 ? "primary" : "plain"}
         >
           {at === 0 ? needless : null}

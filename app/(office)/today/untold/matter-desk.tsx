@@ -36,12 +36,22 @@ type Props = {
   page?: { search: string; isUnfolded: boolean }
   /** Lists only the people with these participation ids. A text for a group or unit stays whole, because it is posted once. */
   only?: ReadonlySet<string> | undefined
+  callsFirst?: boolean | undefined
   /** Stands below the people. */
   children?: ReactNode
 }
 
 /** What waits in one matter: the text for the group, and beside it the people for whom that is not enough. */
-export async function MatterDesk({ actor, matter, now, tone, page, only, children }: Props): Promise<ReactNode> {
+export async function MatterDesk({
+  actor,
+  matter,
+  now,
+  tone,
+  page,
+  only,
+  callsFirst,
+  children,
+}: Props): Promise<ReactNode> {
   const { round } = matter
   const isListed = ({ participationId }: HandLine): boolean => only?.has(participationId) ?? true
   const open = matter.open.filter(isListed)
@@ -109,7 +119,13 @@ export async function MatterDesk({ actor, matter, now, tone, page, only, childre
     </Link>
   )
   return (
-    <div className={classNames("grid items-start gap-4", shared !== null && "lg:grid-cols-2")}>
+    <div
+      className={
+        callsFirst
+          ? "flex flex-col-reverse gap-4"
+          : classNames("grid items-start gap-4", shared !== null && "lg:grid-cols-2")
+      }
+    >
       {shared ? (
         <Panel
           title={t("forGroup")}
@@ -126,7 +142,11 @@ export async function MatterDesk({ actor, matter, now, tone, page, only, childre
         </Panel>
       ) : null}
       <div className="flex min-w-0 flex-col gap-4">
-        <Panel title={t("besides")} aside={t("people", { count: peopleIn(singles) })} actions={link}>
+        <Panel
+          title={t(callsFirst ? "ringNow" : "besides")}
+          aside={t("people", { count: peopleIn(singles) })}
+          actions={link}
+        >
           {omitsPersonal || covered.size === open.length ? (
             <p className="m-0 px-4 py-2.5 text-ink-2">
               {omitsPersonal ? t("personalLeft", { way }) : t("groupIsEnough")}

@@ -1,3 +1,4 @@
+import { differenceInMinutes } from "date-fns"
 import { useLocale, useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { ActionButton } from "@/components/ui/action-form"
@@ -19,6 +20,9 @@ const unitOf = ({ name, groupName, unit }: HandMessage): string =>
   [...new Set([groupName, unit])].filter((text) => text !== "" && text !== name).join(" ")
 /** Tells namesakes apart for a screen reader too. */
 const whoIs = (message: HandMessage): string => `${message.name} ${unitOf(message)}`.trim()
+
+/** Within so many minutes, a row says when its news takes effect. */
+const SOON = 6 * 60
 
 type OpenProps = {
   line: HandLine
@@ -55,6 +59,7 @@ export function OpenRow({ line, say, now, isBesideGroup, compact, isPartlyTold }
   const { round, participationId, name, phone, zone } = line
   const missed = lastNoAnswer(line)
   const call = callUnderWay(line, now)
+  const minutes = line.due ? differenceInMinutes(line.due, now) : -1
   const count = line.calls.filter(({ result }) => result === "noAnswer").length
   return (
     <li className={`${ROW} flex flex-wrap items-center gap-2`}>
@@ -65,6 +70,9 @@ export function OpenRow({ line, say, now, isBesideGroup, compact, isPartlyTold }
         ) : (
           <Badge tone="amber">{t("noPhone")}</Badge>
         )}{" "}
+        {minutes >= 0 && minutes < SOON ? (
+          <Badge tone="seal">{t("dueIn", { hours: Math.floor(minutes / 60), minutes })}</Badge>
+        ) : null}{" "}
         {line.failure === null ? null : <Badge tone="amber">{t("failed")}</Badge>}{" "}
         {missed ? (
           <Badge>{t("missed", { time: timeLabel(new Date(missed.at), zone, locale), name: missed.by, count })}</Badge>

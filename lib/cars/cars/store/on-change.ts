@@ -247,6 +247,7 @@ const driving = passingRoles({
     const plan = await planOf(tx, trips, now)
     return trips.map((trip) => ({
       key: trip.id,
+      at: fromMinutes(trip.from),
       name: say(
         (t, locale) =>
           `${t("ticket", { ticket: trip.ticket })} ${dayAndTime(fromMinutes(trip.from), plan.zone, locale)}`,

@@ -22,13 +22,14 @@ export const recordReturn = (
   actor: Actor,
   { eventId, id }: z.output<typeof periodInput>,
   now: Date,
-  follow?: (tx: Tx) => Promise<Outcome<null>>,
+  follow?: (tx: Tx, participationId: string) => Promise<unknown>,
 ): Promise<Outcome<unknown>> =>
   inEventAs<unknown>(actor, eventId, mayDecidePresence, async (tx) => {
     const row = await tx.presence.findFirst({ where: { id, participation: { eventId }, ...standingLeave(now) } })
     if (!row) return refuse({ code: "no_such_leave" })
     const ended = await endLeave(tx, actor, { eventId, participationId: row.participationId }, id, now)
-    return ended.ok && follow ? follow(tx) : ended
+    if (ended.ok) await follow?.(tx, row.participationId)
+    return ended
   })
 
 /** A correction only moves moments of the past: it neither ends a period nor opens it again. */

@@ -9,8 +9,15 @@ import {
   type LeaveFields,
   type LeavePart,
 } from "@/lib/core/presence/schema"
-import { endPresence, lockPresence, returnMoment, sayPresence } from "@/lib/core/presence/store/say"
-import type { Actor, DelegateActor } from "@/lib/kernel/actor"
+import {
+  endPresence,
+  lockPresence,
+  restoreYes,
+  returnMoment,
+  sayPresence,
+  writeAnswer,
+} from "@/lib/core/presence/store/say"
+import { type Actor, type DelegateActor, isLinkHolder } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 
@@ -92,7 +99,6 @@ export async function endLeave(
     return refuse({ code: "settled_by_mandate" })
   await endPresence(tx, actor, person, row, now, returnMoment(actor, person, row, now))
   await withdrawRounds(tx, [`leave:${row.id}`, `decision:${row.id}`])
-  // Without a yes of their own, a guest would again have the no of their host.
   const about = { ...WHOLE_EVENT, noticeId: null }
   const hostsNo = {
     ...about,
@@ -101,13 +107,15 @@ export async function endLeave(
     participation: { guests: { some: { id: participationId } } },
   } as const
   const isWhole = row.meetingId === null && row.from === null && row.noticeId === null
-  if (isWhole && (await tx.presence.count({ where: hostsNo })) > 0)
-    await sayPresence(
+  // The office cannot say yes for somebody, as that would count as their receipt. But a guest would again have the no of their host.
+  if (isWhole && (isLinkHolder(actor) || (await tx.presence.count({ where: hostsNo })) > 0))
+    await writeAnswer(
       tx,
       actor,
       person,
       { about, fields: answerFields.parse({ answer: "ATTEND" }), seenVersion: null },
       now,
     )
+  else await restoreYes(tx, row)
   return accept({ eventId, isReturn: row.decision === "APPROVED" && row.beginsAt !== null })
 }

@@ -1,5 +1,4 @@
 import { z } from "zod"
-import type { StandIn } from "@/lib/core/contracts/before-copy"
 import type { Named } from "@/lib/core/contracts/change"
 import { mentions, type NamedRole, withName } from "./named-roles"
 
@@ -8,17 +7,10 @@ export const firstHolder = z
   .object({ inScope: z.boolean(), moderator: z.boolean().optional(), texts: z.array(z.string()) })
   .default({ inScope: true, texts: [] })
 
-const named = z.object({ id: z.string(), name: z.string() })
-const keptRoles = z.array(z.object({ key: z.string(), from: named, to: named.nullable(), memo: firstHolder })).catch([])
-
 export function placeOfRole(key: string): { role: NamedRole; meetingId: string } {
   const [role, meetingId = ""] = key.split(" ")
   return { role: role === "CHAIR" ? role : "SPEAK", meetingId }
 }
-
-/** Who stood in for whom, from what a late change keeps of chairs and speakers. */
-export const standInsOf = (kept: unknown): StandIn[] =>
-  keptRoles.parse(kept).flatMap(({ key, from, to, memo }) => (to ? { ...placeOfRole(key), from, to, ...memo } : []))
 
 /** The words of a role with the name and post of `to` in place of those of `from`. `was`: on the way back, the words as they were. */
 export function handedOn(

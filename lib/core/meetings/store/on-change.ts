@@ -35,7 +35,7 @@ const missedMeetings = (absence: Absence, { before, now }: Change): MeetingPlan[
     .filter(({ closed, cancelled, to }) => !closed && !cancelled && (to ?? Infinity) > toMinutes(now))
     .filter((meeting) => absence.covers(meeting))
 
-/** Successors come to the meeting anyway, or at a conference are free then. First for the chair are those who share it, for a speaker colleagues of the same unit. */
+/** Successors come to the meeting anyway, or are free then. First for the chair are those who share it, for a speaker colleagues of the same unit. */
 function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event, after }: Change): Role {
   const people = after.participants
   const isOpen = isOpenSession(meeting, eventTraits(event)) && !hasGuestList(event)
@@ -47,8 +47,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
     (item) => item.role === role && item.moderator && item.participationId === person.id,
   )
   const coming = absence.others(meeting).filter((other) => isOpen || other === substitute || there.has(other.id))
-  const elsewhere = (hasGuestList(event) && absence.freeAt?.(meeting)) || []
-  const free = [...new Set([...coming, ...elsewhere])].filter(
+  const free = [...new Set([...coming, ...(absence.freeAt?.(meeting) ?? [])])].filter(
     ({ id }) => !named.includes(id) && (role === "CHAIR" || !chairs.has(id)),
   )
   const near = free.filter(({ id, unit }) => (role === "CHAIR" ? chairs.has(id) : unit !== "" && unit === person.unit))
@@ -60,6 +59,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
         ? t("onChange.speakerOf", { title: meeting.title, items: listed(items, locale) })
         : t(`onChange.${role}`, { title: meeting.title }),
     ),
+    meetingId: meeting.id,
     successors: [...new Set([...near, ...free])],
     personal: true,
     // A session of a conference can go ahead without one of its speakers.

@@ -178,6 +178,20 @@ export async function endPresence(
   })
 }
 
+/** After an absence has ended, the yes that it had replaced stands again. Returns whether there was one. */
+export async function restoreYes(
+  tx: Tx,
+  { participationId, meetingId, from, to, noticeId }: Presence,
+): Promise<boolean> {
+  const where = { participationId, meetingId, from, to, noticeId }
+  const rows = await tx.presence.findMany({ where, orderBy: [{ saidAt: "desc" }, { id: "desc" }] })
+  const at = rows.findIndex(({ answer }) => answer === "ATTEND")
+  const yes = rows[at]
+  if (!yes?.endedAt || +yes.endedAt !== Number(rows[at - 1]?.saidAt)) return false
+  await tx.presence.update({ where: { id: yes.id }, data: { endedAt: null } })
+  return true
+}
+
 /** Ends approved leave, which stays as history, and puts its request back as it was made. Returns the id of that. */
 export async function awaitAgain(
   tx: Tx,

@@ -25,7 +25,7 @@ const shifts = passingRoles({
   holders: async ({ event }, tx) =>
     (await tx.dutyShift.findMany({ where: { eventId: event.id } })).map(({ holderId }) => holderId),
   toldBy: () => "duty",
-  async held({ person, substitute, others }, { event, after, now }, tx) {
+  async held({ person, substitute, others }, { event, after, now, standInId }, tx) {
     const facts = await dutyFactsOf(event, tx)
     const away = { ...facts, leave: leaveFromDuty([], [person.id], event, after.presence) }
     const left = (shift: Shift) => ({ from: Math.max(shift.from, toMinutes(now)), to: shift.to })
@@ -35,13 +35,14 @@ const shifts = passingRoles({
       .map((shift) => {
         const byBurden = [...dutyLedger(facts, shift.role)].sort(([, a], [, b]) => a.all - b.all).map(([id]) => id)
         const holders = facts.shifts.filter(({ role }) => role === shift.role).map(({ holderId }) => holderId)
-        const pool = new Set([substitute?.id, ...byBurden, ...holders])
+        const pool = new Set([substitute?.id, standInId, ...byBurden, ...holders])
         const free = others(fromMinutes(left(shift).from)).filter(
           ({ id }) => pool.has(id) && !hindranceOf(facts, id, shift),
         )
         const name = say((_, locale) => shiftLine(shift, event, locale))
         return {
           key: keyOf(shift),
+          at: fromMinutes(shift.from),
           name,
           successors: preferring(free, byBurden),
           empty: "allowed",

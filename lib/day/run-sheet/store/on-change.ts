@@ -69,6 +69,7 @@ const parts = passingRoles({
         meetingId: meeting.id,
         name,
         successors,
+        further: others(meeting),
         empty: works ? undefined : ("usual" as const),
         memo: places,
       }

@@ -21,6 +21,7 @@ const recorders = passingRoles({
       .map(({ groupId, group }) => ({
         key: groupId,
         name: say((t) => t("bulletins.recorderOf", { delegation: group.name })),
+        further: others(null),
         successors: others(null).filter((other) => other.category === "STAFF" || other.groupId === groupId),
       }))
   },

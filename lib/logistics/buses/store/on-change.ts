@@ -41,6 +41,7 @@ const leaders = passingRoles({
         return {
           key: bus.id,
           name: say((t) => t("onChange.leader", { bus: bus.name })),
+          further: free,
           successors: [
             ...new Set([...staff, ...free.filter((other) => other === substitute || aboard.includes(other.id))]),
           ],

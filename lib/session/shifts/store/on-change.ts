@@ -23,25 +23,27 @@ const places = passingRoles({
   page: "shifts",
   holders: async ({ event }, tx) => holderIdsOf((await loadShifts(event.id, tx)).shifts),
   toldBy: () => "shifts",
-  async held({ person, covers, substitute, together = [] }, { event, after, now }, tx) {
+  async held({ person, covers, substitute, together = [] }, { event, after, now, standInId }, tx) {
     if ((await tx.shiftHolder.count({ where: { participationId: person.id } })) === 0) return []
     const facts = await loadRotaFacts(event, tx, now)
     const helpers = (await participantsOf(event.id, tx, facts.helperIds))
       .filter(({ id }) => !together.includes(id))
       .sort((a, b) => minutesWorked(facts, a.id) - minutesWorked(facts, b.id))
+    const named = [...(substitute ? [substitute] : []), ...after.participants.filter(({ id }) => id === standInId)]
     const isMissed = ({ from, to }: RotaShift): boolean =>
       [Math.max(from, toMinutes(now)), to - 1].some((minute) => covers(fromMinutes(minute)))
     return facts.shifts
       .filter((shift) => hasHolder(shift, person.id) && shift.to > toMinutes(now) && isMissed(shift))
       .map((shift) => ({
         key: shift.id,
+        at: fromMinutes(shift.from),
         name: say((t, locale) =>
           t("named", {
             post: shift.post,
             hours: periodLabel(fromMinutes(shift.from), fromMinutes(shift.to), event.zone, locale),
           }),
         ),
-        successors: [...new Set([...(substitute ? [substitute] : []), ...helpers])].filter(
+        successors: [...new Map([...named, ...helpers].map((helper) => [helper.id, helper])).values()].filter(
           ({ id }) =>
             !hasHolder(shift, id) &&
             !findConflict(facts, id, shift) &&

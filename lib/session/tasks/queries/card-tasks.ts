@@ -77,13 +77,14 @@ export async function loadOpenCardTasks(eventId: string, tx: Tx): Promise<OpenCa
     .map(({ id, moves }) => ({ id, owner: owners.get(id) ?? null, steps: moves }))
 }
 
-/** Whether a move concerns a printed card. The others get their seats when they are printed. */
+/** Whether a move concerns a printed card. A meeting without cards of its own uses those of the others. */
 export async function loadIsPrinted(eventId: string, tx: Tx): Promise<(move: TaskCardMove) => boolean> {
   const printed = await printedCards(eventId, tx)
   return ({ card, from, to }) => {
-    const parts = printed.get(meetingOfCard(card))
-    if (!parts) return false
-    return isHallChange({ card }) || parts[(from ?? to)?.startsWith("stage/") ? "stage" : "hall"]
+    const own = printed.get(meetingOfCard(card))
+    if (isHallChange({ card })) return own !== undefined
+    const part = (from ?? to)?.startsWith("stage/") ? "stage" : "hall"
+    return (own ? [own] : [...printed.values()]).some((parts) => parts[part])
   }
 }
 

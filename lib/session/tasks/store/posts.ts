@@ -1,5 +1,5 @@
 import type { Absence, Occasion } from "@/lib/core/contracts/change"
-import { type Passing, preferring, type Role, staffAmong } from "@/lib/core/contracts/roles"
+import { neededAt, type Passing, preferring, type Role, staffAmong } from "@/lib/core/contracts/roles"
 import type { Worded } from "@/lib/kernel/worded"
 
 /** The people who answer for a task, an area or a plan. */
@@ -32,7 +32,9 @@ export function postsHeld(
     backup: { successors: staff, empty: "usual" },
     leader: { successors: leaders, empty: "allowed" },
   } as const
-  return posts.map((post) => ({ key: `${post} ${row.id}`, name: name(post), memo: row.backupId, ...offers[post] }))
+  const further = people.filter(({ id }) => id !== row.ownerId)
+  const shared = { ...neededAt(when), memo: row.backupId, further }
+  return posts.map((post) => ({ key: `${post} ${row.id}`, name: name(post), ...shared, ...offers[post] }))
 }
 
 /** The posts after one has passed on; null when `from` does not hold it. A backup who had taken over is the backup again. */

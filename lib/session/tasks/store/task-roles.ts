@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Absence, Change } from "@/lib/core/contracts/change"
-import { passingRoles, type Role, staffAmong } from "@/lib/core/contracts/roles"
+import { neededAt, passingRoles, type Role, staffAmong } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -44,8 +44,9 @@ export async function taskRolesOf(absence: Absence, { event, before, now }: Chan
     const near = [...(lead ? [lead.ownerId, lead.backupId] : []), ...task.helperIds]
     const roles = postsHeld(absence, task, { when, name, near })
     if (task.helperIds.includes(person.id) && covers(when)) {
-      const successors = staffAmong(others(when), person).filter(({ id }) => !worksOn(task, id))
-      roles.push({ key: `helper ${task.id}`, name: name("helper"), successors, empty: "usual" })
+      const further = others(when).filter(({ id }) => !worksOn(task, id))
+      const offer = { successors: staffAmong(further, person), further, empty: "usual" } as const
+      roles.push({ key: `helper ${task.id}`, name: name("helper"), ...neededAt(when), ...offer })
     }
     return roles.map((role) => ({ ...role, memo: beforePassing.parse(task) }))
   })

@@ -28,6 +28,7 @@ const agents = passingRoles({
         name: say((t) =>
           t("onChange.role", { unit, role: t(role === "liaison" ? "roles.liaison" : "roles.approver") }),
         ),
+        further: people,
         successors: [
           ...new Set([
             ...staff,

@@ -3,14 +3,26 @@ import { loadHeard } from "@/lib/core/notices/queries/heard"
 import { loadSignature } from "@/lib/core/notices/queries/mail-writer"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { HeardRow } from "@/lib/core/notices/schema/heard"
-import { INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { factId, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Tx } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { loadNews } from "@/lib/workflows/publishing/queries/news"
+import { meetingKeyOf } from "@/lib/workflows/publishing/rules/plan-facts"
 import { type Derived, lineKey, linesOf, subjectKey } from "../rules/lines"
 import type { HandLine } from "../schema"
+
+const startsByFact = (meetings: PlanSnapshot["meetings"], now: Date): Derived["starts"] =>
+  new Map(
+    meetings.flatMap(({ id, startsAt, endsAt }) =>
+      startsAt && endsAt && new Date(endsAt) > now
+        ? [[factId({ part: PLAN_PART, key: meetingKeyOf(id) }), new Date(startsAt)]]
+        : [],
+    ),
+  )
 
 /** The lines of these waiting messages, worded from the facts at `now`. `supposed` replaces what their readers heard. Callers check permissions. */
 export async function loadLines(
@@ -29,9 +41,10 @@ export async function loadLines(
     const heard = supposed ?? (await loadHeard(tx, messages))
     const news = await loadNews({ tx, event, now }, heard)
     const signature = await loadSignature(tx, event)
+    const starts = startsByFact((await latestPublished(tx, event.id))?.snapshot.meetings ?? [], now)
     for (const [key, id] of new Map(messages.map((message) => [lineKey(message), message.participationId]))) {
       const own = news.get(id)
-      if (own) derived.set(key, { news: own(officeLocale()), heard: heard.get(id) ?? [], signature })
+      if (own) derived.set(key, { news: own(officeLocale()), heard: heard.get(id) ?? [], signature, starts })
     }
   }
   return linesOf(waiting, derived)

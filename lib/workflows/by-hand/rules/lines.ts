@@ -21,14 +21,24 @@ export const isLapsed = ({ how, hasLapsed }: HandMessage): boolean => how === nu
 /** A person's messages about one subject are one line. */
 export const lineKey = ({ participationId, subject }: HandMessage): string => `${participationId} ${subject}`
 
-/** What is derived for one line. */
-export type Derived = Pick<HandLine, "heard"> & { readonly news: NewsWords; readonly signature: string[] }
+/** What is derived for one line. `starts`: of the published sessions that are not over, by the id of their fact. */
+export type Derived = Pick<HandLine, "heard"> & {
+  readonly news: NewsWords
+  readonly signature: string[]
+  readonly starts: ReadonlyMap<string, Date>
+}
 
-function derivedLine(
-  messages: readonly HandMessage[],
-  newest: HandMessage,
-  { news, heard, signature }: Derived,
-): HandLine {
+/** When the first thing that somebody has to hear takes effect. A first notice, and any other news, has the time of its messages. */
+function dueFor(messages: readonly HandMessage[], { news, starts }: Derived): Date | null {
+  const sessions = news.opening ? [] : news.lines.map(({ factId }) => starts.get(factId))
+  const isAboutSessions = sessions.some(Boolean)
+  const others = messages.filter(({ kind }) => !isAboutSessions || kind !== "notice").map(({ due }) => due)
+  const times = [...sessions, ...others].flatMap((time) => time?.getTime() ?? [])
+  return times.length > 0 ? new Date(Math.min(...times)) : null
+}
+
+function derivedLine(messages: readonly HandMessage[], newest: HandMessage, derived: Derived): HandLine {
+  const { news, heard, signature } = derived
   const { title, opening } = news
   const deadlines = messages.flatMap(({ kind, words }) =>
     (opening?.wantsAnswer && !opening.keepsAnswer) || kind === "reminder" ? (words.answerBy ?? []) : [],
@@ -48,7 +58,7 @@ function derivedLine(
       return [...essentials, ...lines].map((text) => ({ text }))
     },
   }
-  return { ...newest, words, messages, earlier: [], news, heard }
+  return { ...newest, due: dueFor(messages, derived), words, messages, earlier: [], news, heard }
 }
 
 /** A reminder does not replace the notice that it asks about. A letter that a changed plan has replaced is never said. */
@@ -99,8 +109,8 @@ function titleOver(messages: readonly HandMessage[]): string | undefined {
 }
 
 /**
- * Messages by their round. The urgent come first, then what begins soonest, then the newest. Within one, leaders come first, and
- * whoever did not answer the telephone last. `lines`: of all that wait, also in other rounds.
+ * Messages by their round. The urgent come first, then what begins soonest, then the newest. Within one, whoever is due first comes first,
+ * then the urgent and the leaders, and whoever did not answer the telephone last. `lines`: of all that wait, also in other rounds.
  */
 export function mattersOf(messages: readonly HandMessage[], lines: readonly HandLine[]): Matter[] {
   const openIn = groupedBy(lines, (line) => (line.news ? subjectKey(line) : line.round))
@@ -122,6 +132,7 @@ export function mattersOf(messages: readonly HandMessage[], lines: readonly Hand
         (a, b) =>
           (lastNoAnswer(a)?.at ?? 0) - (lastNoAnswer(b)?.at ?? 0) ||
           dueOf(a) - dueOf(b) ||
+          Number(b.urgent) - Number(a.urgent) ||
           importanceOf(a) - importanceOf(b),
       )
       const shown = new Set(open.map(({ participationId }) => participationId))

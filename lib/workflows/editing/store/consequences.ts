@@ -20,10 +20,11 @@ import {
   leaveEnds,
   timeAwayBegan,
   timeAwayEnded,
-  writingIn,
 } from "@/lib/workflows/late-change/store/absences"
+import { writingIn } from "@/lib/workflows/late-change/store/announce"
 import { peopleRegrouped } from "@/lib/workflows/late-change/store/regrouped"
 import { type Places, peopleGo, peopleReturned } from "@/lib/workflows/late-change/store/removals"
+import { giveRolesBack } from "@/lib/workflows/late-change/store/roles-back"
 import { findHeld, followUnpublished } from "@/lib/workflows/publishing/store/at-once"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import type { InEvent } from "../rules/changes"
@@ -124,6 +125,10 @@ export function consequencesOf(reporting: Reporting, edited: Edited): Rest[] {
     ...each(taskIds.length > 0 ? [taskIds] : [], ({ tx }, ids) => clearMarks(tx, ids)),
     ...each(byEvent(edited.listed), peopleReturned),
     ...each(edited.awayEnded, timeAwayEnded),
+    // A yes to one meeting overrides leave from more, and ends no row.
+    ...each(edited.joining.length > 0 ? [edited.joining] : [], (own, ids) =>
+      giveRolesBack(own, { presence: { some: { id: { in: [...ids] } } } }),
+    ),
     ...each(edited.returns, cameBack),
     ...each(edited.leavesBegun, leaveBegan),
     ...each(edited.leavesBegun.length > 0 ? [edited.leavesBegun] : [], confirmOwnLeave),

@@ -6,7 +6,7 @@ import { type OpenedMeetings, plansOpenedIn } from "@/lib/core/meetings/store/op
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Tx } from "@/lib/platform/db"
-import { writingIn } from "@/lib/workflows/late-change/store/absences"
+import { writingIn } from "@/lib/workflows/late-change/store/announce"
 import { type Answered, findAnswered, findJoining, findReplying, findReturning, findTouched } from "../rules/answers"
 import { findChanges, type PlanChanges } from "../rules/changes"
 import { compareMeetings, type MeetingChanges } from "../rules/meetings"

@@ -130,6 +130,7 @@ export async function happeningOf(
   decisions: Decisions,
 ): Promise<Happening | null> {
   const { what } = record
+  if (what === "return") return null
   if (what === "leave" || what === "substitute") return ofAbsence(reading, record)
   if (isOfTimeOrRoom(what)) return ofMoves(reading, record, decisions)
   return what === "seat" ? ofSeat(reading, record) : ofListEdit(reading, record)

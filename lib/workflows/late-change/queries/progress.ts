@@ -130,7 +130,7 @@ async function absenceAgain(
   const row = await db().presence.findFirst({ where: { id: presenceId ?? standingLeaveId ?? "", endedAt: null } })
   const { state } = await stateOf(event, db())
   const person = state.participants.find(({ id }) => id === subject.id)
-  if (!row || !person) return null
+  if (!row || !person || what === "return") return null
   const absence = absenceOf(person, scopeOf(row), row.substituteId, state)
   const nothing = { meetings: [], moved: [], cards: [], renaming: null, lostRoom: null, chosen: () => undefined }
   return { what, event, now, subject, before: state, after: state, absence, ...nothing }

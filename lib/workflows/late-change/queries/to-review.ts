@@ -1,9 +1,11 @@
 import type { CurrentEvent, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { listed } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { headingOf, leaveIdOf } from "../rules/record"
+import { recordFormat } from "../schema/record"
 import { listAbsentSpeakers } from "./absent-speakers"
 import { loadUnarranged } from "./unpublished"
 
@@ -39,4 +41,38 @@ export async function changesToReview(event: CurrentEvent, input: WaitingInput):
     })
   }
   return items
+}
+
+/** Chairs and speakers who are back, while no version that says so has been submitted. An item has the id of its person. */
+export async function returnsToPublish(
+  { id: eventId, due }: CurrentEvent,
+  { locale }: WaitingInput,
+): Promise<WaitingItem[]> {
+  const rows = await db().$queryRaw<{ id: string; record: unknown }[]>`
+    SELECT id, record FROM "LateChange" change WHERE "eventId" = ${eventId} AND record->>'what' = 'return' AND NOT EXISTS (
+      SELECT FROM "PlanVersion" WHERE "eventId" = ${eventId} AND status IN ('PROPOSED', 'CHECKED', 'PUBLISHED') AND change.id = ANY("lateChangeIds"))
+    ORDER BY at, id`
+  const t = wordsFor(locale, "lateChange")
+  return rows.map(({ id, record }) => {
+    const { subject, meetings } = recordFormat.open(record)
+    return {
+      code: "change_to_review",
+      id: subject.id,
+      due,
+      goesFirst: true,
+      kind: t("title"),
+      sentence: t("backOnStage.sentence", {
+        name: subject.name,
+        sessions: listed(
+          meetings.map(({ title }) => title),
+          locale,
+        ),
+      }),
+      detail: t("backOnStage.detail"),
+      href: `/events/${eventId}/publish?only=${id}`,
+      button: t("toReview.button"),
+      marks: "publish",
+      eventId,
+    }
+  })
 }

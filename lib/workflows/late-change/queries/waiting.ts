@@ -11,12 +11,9 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
-import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import { recordFormat } from "../schema/record"
 import { requestsForDesk } from "./requests"
-import { changesToReview } from "./to-review"
+import { changesToReview, returnsToPublish } from "./to-review"
 
 /** An absence that may no longer hold. `changeId`: the late change that has carried it out and still stands. */
 type Lapsed = {
@@ -46,37 +43,11 @@ const lapsedIn = (eventIds: readonly string[]): Promise<Lapsed[]> => db().$query
 const comesTo = (presence: Presence, who: string, meetingId: string, startsAt: string | null): boolean =>
   absentOf([who], presence, { meetingId, startsAt: startsAt === null ? null : new Date(startsAt) }).length === 0
 
-/** The late changes whose ground has gone, unless their meetings are cancelled. Their undo gives seats and roles back, and sends that for publication. */
-async function changesToUndo(eventId: string, lapsed: readonly Lapsed[], presence: Presence): Promise<Lapsed[]> {
-  const changes = lapsed.filter(({ changeId }) => changeId !== null)
-  if (changes.length === 0) return []
-  const barred = changes.some(({ stands }) => stands) ? await barredAbsences({ eventIds: [eventId] }) : new Map()
-  const uncancelled = await db().meeting.findMany({ where: { eventId, cancelledAt: null }, select: { id: true } })
-  const published = (await latestPublished(db(), eventId))?.snapshot
-  const unpublished = await unpublishedChanges(db(), eventId)
-  const wasPublished = (changeId: string | null): boolean => !unpublished.includes(changeId ?? "")
-  return changes.filter(({ id, who, stands, record, changeId }) => {
-    const { bar, meetings, seats, answers } = recordFormat.open(record)
-    const isSeatedAt = (line: { meetingId: string }): boolean =>
-      published?.seating.some(
-        ({ meetingId, seats: own }) => meetingId === line.meetingId && own.some((seat) => seat.participationId === who),
-      ) ?? false
-    const hasPassedRoles = answers.some(
-      ({ by, kept }) => RESPONDERS.get(by)?.passesRoles && Array.isArray(kept) && kept.length > 0,
-    )
-    // A review has published their return, and the undo has nothing left to give back.
-    if (!stands && seats.length > 0 && seats.every(isSeatedAt) && !hasPassedRoles && wasPublished(changeId))
-      return false
-    const touches = (meeting: { id: string }): boolean =>
-      meetings.length === 0 || meetings.some(({ meetingId }) => meetingId === meeting.id)
-    if (!uncancelled.some(touches)) return false
-    if (stands) return bar !== null && !barred.has(id)
-    if (meetings.length === 0)
-      return (presence.get(who) ?? []).every(
-        ({ decision, onlyAt, until }) => decision !== "APPROVED" || (onlyAt && !until),
-      )
-    return meetings.every(({ meetingId, startsAt }) => comesTo(presence, who, meetingId, startsAt))
-  })
+/** The late changes for a lost mandate that has been restored. Their undo gives seats and roles back, and sends that for publication. */
+async function changesToUndo(eventId: string, lapsed: readonly Lapsed[]): Promise<Lapsed[]> {
+  const changes = lapsed.filter(({ changeId, stands, record }) => changeId && stands && recordFormat.open(record).bar)
+  const barred = changes.length > 0 ? await barredAbsences({ eventIds: [eventId] }) : new Map()
+  return changes.filter(({ id }) => !barred.has(id))
 }
 
 /** Those who come again, and have a seat neither in the published version nor in one that waits to be checked. */
@@ -139,16 +110,16 @@ async function seatsToReturn(
 async function itemsOf(event: CurrentEvent, lapsed: readonly Lapsed[], input: WaitingInput): Promise<WaitingItem[]> {
   const eventId = event.id
   const presence = await presenceOf(eventId)
-  const toUndo = await changesToUndo(eventId, lapsed, presence)
+  const toUndo = await changesToUndo(eventId, lapsed)
   const t = wordsFor(input.locale, "lateChange.comesAfterAll")
   const undos = toUndo.map(
-    ({ changeId, name, stands }): WaitingItem => ({
+    ({ changeId, name }): WaitingItem => ({
       code: "comes_after_all",
       id: String(changeId),
       due: event.due,
       goesFirst: true,
-      kind: t(stands ? "mandate.kind" : "kind"),
-      sentence: t(stands ? "mandate.sentence" : "sentence", { name }),
+      kind: t("kind"),
+      sentence: t("sentence", { name }),
       detail: t("detail"),
       href: `/events/${eventId}/change/${changeId}`,
       button: t("open"),
@@ -156,8 +127,10 @@ async function itemsOf(event: CurrentEvent, lapsed: readonly Lapsed[], input: Wa
       eventId,
     }),
   )
-  const others = lapsed.filter(({ who }) => toUndo.every((change) => change.who !== who))
-  return [...undos, ...(await seatsToReturn(event, others, presence, input))]
+  const returns = await returnsToPublish(event, input)
+  const listedIds = [...toUndo.map(({ who }) => who), ...returns.map(({ id }) => id)]
+  const others = lapsed.filter(({ who }) => !listedIds.includes(who))
+  return [...undos, ...returns, ...(await seatsToReturn(event, others, presence, input))]
 }
 
 /** Late changes until they are reviewed, and people who come after all until they have their seats again in a version. */

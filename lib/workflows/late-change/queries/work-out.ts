@@ -16,6 +16,7 @@ import { askNouns, type GivenAnswer } from "./answers"
 import { happeningOf, type Reading } from "./happening"
 import { problemsOf } from "./problems"
 import { reprintLines, seatsLines } from "./seats-lines"
+import { STAND_IN, standInParts } from "./stand-in"
 
 export type WorkedOut = {
   readonly lines: ChangeLines
@@ -62,6 +63,7 @@ export async function findConsequences(
 ): Promise<WorkedOut | null> {
   const { tx, now, read, state } = reading
   const { what, subject } = record
+  if (what === "return") return null
   const found = await happeningOf(reading, record, asking)
   if (!found) return null
   const { unasked = [], seats: seatChange, places, undrawn = [], ...happening } = found
@@ -74,12 +76,12 @@ export async function findConsequences(
     lostRoom: null,
     cards: [],
   }
-  const asked = { what, subject, now, ...usual, ...happening }
-  const { event, absence } = asked
   const choices = {
     chosen: { ...record.toArrange?.answers, ...asking.answers },
     unasked: [...unasked, ...asking.unasked],
   }
+  const asked = { what, subject, now, standInId: choices.chosen[STAND_IN], ...usual, ...happening }
+  const { event, absence } = asked
   const beforeSeats = await askNouns(asked, { ...choices, beforeSeats: true }, tx)
   const recast = beforeSeats.flatMap((answer) => answer.recast ?? [])
   const after = { ...asked.after, meetings: withMeetings(asked.after.meetings, recast) }
@@ -92,15 +94,18 @@ export async function findConsequences(
   const seated = { ...asked, after, meetings: context.meetings, cards: cardsToMove(seats) }
   const afterSeats = await askNouns(seated, { ...choices, beforeSeats: false }, tx)
   const { part, excused } = await problemsOf(seated, { read, seats: problems, first: undrawn }, tx)
+  const given = [...beforeSeats, ...afterSeats]
   const lines: ChangeLines = {
     ...(places ?? { places: [], halls: [] }),
     meetings: context.meetings.map(touchedOf),
     seats,
-    answers: [...(part.lines.length > 0 ? [part] : []), ...beforeSeats, ...afterSeats].map(({ by, title, lines }) => ({
-      by,
-      title,
-      lines,
-    })),
+    answers: [...(part.lines.length > 0 ? [part] : []), ...standInParts(asked, given), ...given].map(
+      ({ by, title, lines }) => ({
+        by,
+        title,
+        lines,
+      }),
+    ),
   }
   // A newcomer only attends, so the draft's chair and agenda are not published with them.
   const recastIds = what === "joins" ? [] : recast.map(({ id }) => id)

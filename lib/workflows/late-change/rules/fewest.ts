@@ -57,16 +57,16 @@ export function findingsOf(plan: Plan, proposal: WorkedProposal): Record<"worse"
 
 /**
  * Of these solutions, the recommended one first, that which moves the fewest cards and can be published; of equal ones, that with the
- * fewest findings. A divided delegation is the last resort. A new order of precedence is always seated as recommended.
+ * fewest findings. The order of rank on a rostrum, and a delegation that sits together, come before few moves. A new order of precedence is always seated as recommended.
  */
 export function fewestMoves(plan: Plan, proposals: readonly WorkedProposal[]): WorkedProposal | undefined {
   const [usual] = proposals
   if (!usual || plan.change.ranks.length > 0) return usual
   if (!onlyLeaves(plan) && stageRows(plan.input, usual).size > 0) return usual
-  const works = (proposal: WorkedProposal): boolean =>
-    proposal.unseated.length <= usual.unseated.length &&
-    !proposal.findings.some((finding) => isSplitByGap(plan, proposal, finding)) &&
-    !findingsOf(plan, proposal).worse.some(blocksPublishing)
+  const works = (proposal: WorkedProposal): boolean => {
+    const { worse, excused } = findingsOf(plan, proposal)
+    return proposal.unseated.length <= usual.unseated.length && excused.length === 0 && !worse.some(blocksPublishing)
+  }
   const byMoves = [...proposals].sort(
     (a, b) => a.counts.moved - b.counts.moved || a.findings.length - b.findings.length,
   )

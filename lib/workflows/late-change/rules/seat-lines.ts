@@ -5,6 +5,7 @@ import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatTaken } from "@/lib/seating/schema"
 import type { CardMove, ChangeProposal } from "@/lib/seating/schema/change"
 import type { CardLine, RowStrip } from "../schema/lines"
+import type { ChangeRecord } from "../schema/record"
 
 type Plan = { readonly seats: readonly SeatTaken[]; readonly geometry: HallGeometry }
 type NameOf = (participationId: string) => string
@@ -56,3 +57,22 @@ export const nameIn = (people: readonly Participant[]): NameOf => {
   const names = new Map(people.map(({ id, name }) => [id, name]))
   return (id) => names.get(id) ?? ""
 }
+
+type SeatMove = { participationId: string; from: string | null; to: string | null; reason: null }
+
+/** The moves that take a change's cards back. Those who are `gone` are left out, and its subject may sit anywhere by now. */
+export const movesBack = (
+  cards: ChangeRecord["seats"][number]["cards"],
+  current: ReadonlyMap<string, string>,
+  subjectId: string,
+  gone: readonly string[],
+): SeatMove[] =>
+  cards
+    .filter(({ participationId, from, to }) => !gone.includes(participationId) && from?.seatId !== to?.seatId)
+    .filter(({ participationId, from }) => current.get(participationId) !== from?.seatId)
+    .map(({ participationId, from, to }) => ({
+      participationId,
+      from: to?.seatId ?? (participationId === subjectId ? current.get(subjectId) : null) ?? null,
+      to: from?.seatId ?? null,
+      reason: null,
+    }))

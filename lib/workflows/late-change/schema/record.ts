@@ -92,7 +92,7 @@ export type Answered = z.output<typeof answered>
 
 const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum: true, closureId: true }).extend({
   format: z.literal(3),
-  what: z.enum([...recordV2.shape.what.options, "delegation", "days"]),
+  what: z.enum([...recordV2.shape.what.options, "delegation", "days", "return"]),
   /** The event's last day before and after, and the meetings that were cancelled with that. */
   days: z.object({ was: z.string(), is: z.string(), cancelledIds: z.array(z.string()) }).optional(),
   /** The group ("" = none) and the duty in it before they changed. */

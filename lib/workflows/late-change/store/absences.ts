@@ -1,8 +1,6 @@
 import type { EventState, Reporting, Responder, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { eventFor } from "@/lib/core/events/queries/access"
 import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
-import { lockForDay } from "@/lib/core/events/store/lock"
 import { ensureOffice } from "@/lib/core/events/store/office"
 import type { TimeAway } from "@/lib/core/holds/schema"
 import { indexRoster, listedAs } from "@/lib/core/meetings/rules/roster-index"
@@ -11,13 +9,10 @@ import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { notedApart } from "@/lib/core/undo-steps/store/keep-step"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
 import { dayOf } from "@/lib/kernel/zoned"
-import { askFirst } from "@/lib/platform/editing"
-import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
+import { callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
 import { giveBack, type KeptPlace, keepAnswers } from "@/lib/workflows/publishing/store/kept-answers"
-import { tellLines } from "@/lib/workflows/publishing/store/tell-lines"
 import { tellReturnedStaff } from "@/lib/workflows/publishing/store/tell-staff"
 import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
 import { type Absent, answersToAbsence } from "../queries/absent"
@@ -27,33 +22,14 @@ import { beforeLeave, withLeave } from "../rules/before"
 import { leaveIdOf, recordOf } from "../rules/record"
 import { meetingsOf, touchedOf } from "../rules/touched"
 import { type Answered, recordFormat } from "../schema/record"
+import { announce, type Done, writingIn } from "./announce"
 import { releaseReturningAnswers, storedAnswer } from "./answers"
+import { writeCovers } from "./covers"
 import { dropRecords, writeRecord } from "./records"
 import { seatReturned } from "./returned"
+import { giveRolesBack, relieveSubstitute } from "./roles-back"
 
 const say = wordsOf("lateChange")
-export type Done = Pick<CarriedOut, "parts" | "told">
-
-/**
- * Whoever may enter an absence need not be allowed to change beds or shifts, so the program does that in their name. Null for an
- * event that is gone or archived.
- */
-export async function writingIn({ tx, actor, now }: Reporting, eventId: string): Promise<Writing | null> {
-  const program = { ...THE_PROGRAM, name: actor.name }
-  const access = await lockForDay(tx, program, eventId, () => true)
-  return access.ok ? { tx, actor: program, event: access.value.event, now } : null
-}
-
-/** Tells people, and has the user agree. Of an event that is not theirs, a user reads only that something follows. */
-export async function announce({ tx, actor }: Reporting, writing: Writing, { parts, told }: Done): Promise<void> {
-  const calls = callLines(await tellLines({ ...writing, actor }, "change", told)).map(({ words }) => words)
-  if (parts.length === 0) return
-  const { id } = writing.event
-  const maySee = id === OFFICE_ID || (await eventFor(actor, id, tx)) !== null
-  const ofCalls = calls.length > 0 ? [{ title: say((t) => t("atOnce.telling")), lines: calls }] : []
-  const unseen = { title: say((t) => t("atOnce.others")), lines: [say((t) => t("atOnce.unseen"))] }
-  askFirst(tx, maySee ? [...parts, ...ofCalls] : [unseen])
-}
 
 /** Frees or passes on what somebody holds, and keeps the way back in `place`. */
 export async function followAbsence(
@@ -67,6 +43,8 @@ export async function followAbsence(
   const absentee = absent.alsoGoing ? undefined : { id: absent.person.id, isLeaving: true }
   const differences = await watchArrangements(writing, { answers, absentee, state: absent.before })
   const { result: done, touched } = await notedApart(writing.tx, () => carryOut(writing, answers))
+  const absence = { goes: absent.alsoGoing !== undefined }
+  for (const [by, kept] of Object.entries(done.kept)) done.kept[by] = await writeCovers(writing, by, kept, { absence })
   await keepAnswers(writing, place, absent.person, done.kept, touched)
   return {
     parts: done.parts,
@@ -179,6 +157,7 @@ export async function leaveEnds(reporting: Reporting, id: string): Promise<() =>
   const row = await leaveRow(reporting, id)
   const stands = row?.decision === "APPROVED" && row.endedAt === null
   const wasKept = stands && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], row))
+  const recordRelief = stands && (await relieveSubstitute(reporting, row))
   return async () => {
     if (!row) return
     const unarranged = await loadUnarrangedLeave(reporting, row.participation.eventId, id)
@@ -186,6 +165,8 @@ export async function leaveEnds(reporting: Reporting, id: string): Promise<() =>
       reporting,
       unarranged.map((change) => change.id),
     )
+    if (recordRelief) await recordRelief()
+    await giveRolesBack(reporting, { id: row.participationId })
     if (wasKept) await followOtherLeave(reporting, row.participationId)
     const writing = await writingIn(reporting, row.participation.eventId)
     if (writing) await tellReturnedStaff(writing)

@@ -11,6 +11,7 @@ import { cardsToMove } from "../rules/touched"
 import type { AnswerPart } from "../schema/lines"
 import type { Answered, ChangeRecord } from "../schema/record"
 import { recordFormat } from "../schema/record"
+import { type Cause, writeCovers } from "./covers"
 
 /** What a record keeps of an answer: the lines that were acted on, without their choices. */
 export const storedAnswer = (lines: readonly AnswerLine[], kept: unknown) => ({
@@ -34,13 +35,18 @@ export const storedOwnParts = (shown: readonly AnswerPart[]): Answered["answers"
     }))
 
 /** Lets each noun do what it has answered. */
-export async function applyAnswers(writing: Writing, given: readonly GivenAnswer[]): Promise<Outcome<Answered>> {
+export async function applyAnswers(
+  writing: Writing,
+  given: readonly GivenAnswer[],
+  cause: Cause,
+): Promise<Outcome<Answered>> {
   const done: Answered = { answers: [], told: [] }
   for (const { by, title, lines, told = [], apply } of given) {
     const applied = apply ? await apply(writing) : accept(null)
     if (!applied.ok) return applied
     const calls = callLines(RESPONDERS.get(by)?.toCall?.(applied.value) ?? [])
-    done.answers.push({ by, title, ...storedAnswer([...lines, ...calls], applied.value) })
+    const kept = await writeCovers(writing, by, applied.value, cause)
+    done.answers.push({ by, title, ...storedAnswer([...lines, ...calls], kept) })
     done.told.push(...told)
   }
   return accept(done)

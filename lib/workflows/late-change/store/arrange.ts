@@ -27,16 +27,17 @@ export async function arrangeChange(
     return accept(null)
   }
   const { lines, change, recastIds, beforeSeats, afterSeats } = worked
+  const cause = { absence: worked.absence, changeId: id }
   const differences = await watchArrangements(writing, { state, answers: [...beforeSeats, ...afterSeats] })
   const places = await takeSeatsAlong(tx, actor, event.id, worked)
   if (!places.ok) return places
-  const first = await applyAnswers(writing, beforeSeats)
+  const first = await applyAnswers(writing, beforeSeats, cause)
   if (!first.ok) return first
   const seats = await writeSeats(tx, actor, event.id, worked)
   if (!seats.ok) return seats
   const reason = wordsFor(officeLocale(), "lateChange")("problems.waiver")
   for (const finding of worked.excused) await writeWaiver(tx, actor, event, finding, { reason, until: "" })
-  const rest = await applyAnswers(writing, afterSeats)
+  const rest = await applyAnswers(writing, afterSeats, cause)
   if (!rest.ok) return rest
   const answers = [...storedOwnParts(lines.answers), ...first.value.answers, ...rest.value.answers]
   const remarks = [...first.value.told, ...rest.value.told, ...(await differences())]

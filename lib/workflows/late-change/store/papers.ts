@@ -12,6 +12,7 @@ import { asksOf } from "@/lib/session/documents/store/reprint"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadOrderedCards } from "@/lib/session/tasks/queries/ordered-cards"
 import { changesOf } from "../queries/page-data"
+import { appliedVersionFor, withReturnedSeats } from "../queries/result"
 import { headingOf, peopleNamed } from "../rules/record"
 import { changeSheet } from "../rules/sheet"
 
@@ -33,7 +34,7 @@ function printedFrom(
 }
 
 /**
- * Everything on paper that one late change needs, as one PDF in the order in which it is carried round: what has changed,
+ * Everything on paper that one late change needs, or else the version with this id, as one PDF in the order in which it is carried round: what has changed,
  * then for each meeting, by time, the cards to touch, new cards, and the outdated pages of what was printed before. Each is
  * recorded like a print of its own. Only for those who run the event.
  */
@@ -44,18 +45,27 @@ export async function printChange(
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await changesOf(actor, eventId, changeId)
   const [change] = found?.changes ?? []
-  if (!found || !change) return refuse({ code: "no_such_event" })
-  const { record, version } = change
+  const applied = found && !change ? await appliedVersionFor(actor, eventId, changeId) : null
+  if (!found || !(change || applied)) return refuse({ code: "no_such_event" })
+  const version = applied?.version ?? change?.version
+  const record = change && (await withReturnedSeats(eventId, change))
   // Outdated prints are made anew from the newest version, so the sheet on top of them is too.
   const newest = (await latestPublished(db(), eventId))?.number ?? 0
   const source: DocumentInput["version"] = version?.number ? Math.max(version.number, newest) : "draft"
-  const ids = new Set(record.meetings.map(({ meetingId }) => meetingId))
+  const meetings =
+    record?.meetings ??
+    (await latestPublished(db(), eventId))?.snapshot.meetings.map(({ id, startsAt }) => ({
+      meetingId: id,
+      startsAt,
+    })) ??
+    []
+  const ids = new Set(meetings.map(({ meetingId }) => meetingId))
   const stale =
     source === "draft" ? [] : (await staleMeetings(found.event)).filter((meeting) => ids.has(meeting.meetingId))
   const outdated = new Map(stale.map((meeting) => [meeting.meetingId, asksOf(meeting)]))
   const records = await printedRecords(eventId)
   const number = version?.number ?? Number.POSITIVE_INFINITY
-  const inTime = [...record.meetings].sort((a, b) => (a.startsAt ?? "~").localeCompare(b.startsAt ?? "~"))
+  const inTime = [...meetings].sort((a, b) => (a.startsAt ?? "~").localeCompare(b.startsAt ?? "~"))
   const asks = inTime.flatMap(({ meetingId: meeting }) => {
     const known = (outdated.get(meeting) ?? []).filter(({ kind }) => kind !== "sign-in")
     // Indexes in several orders or sizes may come from different versions, and are printed whole.
@@ -90,14 +100,18 @@ export async function printChange(
     {
       subjectId: changeId,
       version: source,
-      own: (paper) => ({
-        template: "late-change",
-        data: changeSheet(paper, record, listed, change.byName, version?.number ?? null, whole),
-      }),
-      people: peopleNamed(record),
+      own:
+        record &&
+        ((paper) => ({
+          template: "late-change",
+          data: changeSheet(paper, record, listed, change.byName, version?.number ?? null, whole),
+        })),
+      people: record ? peopleNamed(record) : [],
       asks,
       title: ({ t }) =>
-        t("title.lateChange", { name: record.subject.name, what: t(`change.what.${headingOf(record)}`) }),
+        record
+          ? t("title.lateChange", { name: record.subject.name, what: t(`change.what.${headingOf(record)}`) })
+          : t("version", { number }),
     },
     { ...when, loadOrderedCards },
   )

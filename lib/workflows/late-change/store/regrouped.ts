@@ -21,7 +21,7 @@ import { loadUnarranged } from "../queries/unpublished"
 import { stateOf } from "../queries/work-out"
 import { meetingsOf, NO_SEATS } from "../rules/touched"
 import { recordFormat } from "../schema/record"
-import { writingIn } from "./absences"
+import { writingIn } from "./announce"
 import { writeSeats } from "./write-seats"
 
 // Seats are part of the draft, so they follow another delegation at once. All else follows with the version that names it

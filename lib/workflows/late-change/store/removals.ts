@@ -6,7 +6,8 @@ import { supposeAway } from "@/lib/core/presence/store/say"
 import { respondersTo } from "@/lib/workflows/publishing/queries/responders"
 import { keptAmong } from "@/lib/workflows/publishing/store/kept-answers"
 import { stateOf } from "../queries/work-out"
-import { announce, type Done, followAbsence, takeBack, writingIn } from "./absences"
+import { followAbsence, takeBack } from "./absences"
+import { announce, type Done, writingIn } from "./announce"
 
 /** Places on the list of one event. */
 export type Places = { readonly eventId: string; readonly ids: readonly string[] }

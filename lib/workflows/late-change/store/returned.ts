@@ -1,7 +1,9 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { isMeetingOver } from "@/lib/core/events/rules/meeting-end"
+import { NAMED_ROLES } from "@/lib/core/meetings/rules/named-roles"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Worded } from "@/lib/kernel/worded"
 import { askFirst } from "@/lib/platform/editing"
@@ -13,8 +15,10 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import { seatsLines } from "../queries/seats-lines"
 import { stateOf } from "../queries/work-out"
+import { newcomersOf } from "../rules/before"
+import { movesBack } from "../rules/seat-lines"
 import { NO_SEATS } from "../rules/touched"
-import { dismissStandIns } from "./chairs-back"
+import { type ChangeRecord, recordFormat } from "../schema/record"
 import { writeSeats } from "./write-seats"
 
 const say = wordsOf("lateChange")
@@ -34,11 +38,37 @@ function findFormerSeat(
   return stage.has(seatId) && hasMoved ? null : seatId
 }
 
-/** Seats somebody who is back from leave: as it was published before they asked for it, or else like a late joiner. */
+/** The change that has arranged this person's latest absence. */
+async function loadLastAbsence({ tx, event }: Writing, participationId: string): Promise<ChangeRecord | undefined> {
+  const [row] = await tx.$queryRaw<{ record: unknown }[]>`
+    SELECT record FROM "LateChange" WHERE "eventId" = ${event.id} AND "undoneAt" IS NULL AND record->'toArrange' IS NULL
+      AND record->'subject'->>'id' = ${participationId} AND record->>'what' IN ('leave', 'substitute') ORDER BY at DESC, id DESC LIMIT 1`
+  return row && recordFormat.open(row.record)
+}
+
+/** Moves back everybody who moved for an absence, if they all still sit as it left them. Returns the names of the others, or null. */
+async function restoreSeats(
+  { tx, actor, event }: Writing,
+  { id: planId, seats }: NonNullable<SeatingSituation["plan"]>,
+  record: ChangeRecord,
+): Promise<string[] | null> {
+  const cards = record.seats.find((line) => line.planId === planId)?.cards ?? []
+  const current = new Map(seats.map(({ participationId, seatId }) => [participationId, seatId]))
+  const moves = movesBack(cards, current, record.subject.id, newcomersOf(record))
+  if (moves.length === 0 || !(await attempt(tx, () => moveSeats(tx, actor, { eventId: event.id, planId, moves }))).ok)
+    return null
+  const others = moves.filter(({ participationId }) => participationId !== record.subject.id)
+  return cards
+    .filter((card) => others.some((move) => move.participationId === card.participationId))
+    .map(({ name }) => name)
+}
+
+/** Seats somebody who is back from leave: as before it, or else like a late joiner. In a meeting under way nobody else moves. */
 export async function seatReturned(
-  { tx, actor, event, now }: Writing,
+  writing: Writing,
   { participationId, saidAt }: { participationId: string; saidAt: Date },
 ): Promise<void> {
+  const { tx, actor, event, now } = writing
   const eventId = event.id
   const { state } = await stateOf(event, tx)
   const meetings = state.meetings.filter((meeting) => !isMeetingOver(meeting, now))
@@ -50,6 +80,7 @@ export async function seatReturned(
   })
   const former = version && (await storedPlan(tx, version))
   const charts = former?.seating ?? []
+  const absence = await loadLastAbsence(writing, participationId)
   const lines: Worded[] = []
   // A plan that shares another's hall comes last, and may have the seat by then.
   for (const situation of situations.sort((a, b) => (a.plan?.hallFrom ? 1 : 0) - (b.plan?.hallFrom ? 1 : 0))) {
@@ -58,16 +89,23 @@ export async function seatReturned(
     if (plan.seats.some((seat) => seat.participationId === participationId)) continue
     const loadSeat = async (): Promise<string | null> =>
       (await tx.seatAssignment.findFirst({ where: { planId: plan.id, participationId } }))?.seatId ?? null
-    const to = findFormerSeat(situation, charts, participationId)
+    const isUnderWay = meeting.from !== null && meeting.from <= toMinutes(now)
+    // A stand-in who keeps the role keeps its seat.
+    const isRecast =
+      absence?.recastIds.includes(meeting.id) &&
+      !resolveScope(meeting.scopes, state.participants, NAMED_ROLES).has(participationId)
+    const restored = absence && !isUnderWay && !isRecast ? await restoreSeats(writing, plan, absence) : null
+    const to = restored ? await loadSeat() : findFormerSeat(situation, charts, participationId)
     const moves = [{ participationId, from: await loadSeat(), to, reason: { code: "late_change" as const } }]
-    if (to) await attempt(tx, () => moveSeats(tx, actor, { eventId, planId: plan.id, moves }))
-    const movedNames: string[] = []
+    if (to && !restored) await attempt(tx, () => moveSeats(tx, actor, { eventId, planId: plan.id, moves }))
+    const movedNames = restored ?? []
     if ((await loadSeat()) === null) {
       const change = { ...NO_SEATS, added: [participationId] }
       const ground = { ...state, meetings: [meeting] }
       const { seats, solved } = await seatsLines(event, ground, change, { chosen: {}, compared: null }, tx)
-      const written = await attempt(tx, () => writeSeats(tx, actor, eventId, { lines: { seats }, change, solved }))
       const others = seats.flatMap(({ cards }) => cards).filter((card) => card.participationId !== participationId)
+      if (isUnderWay && others.length > 0) continue
+      const written = await attempt(tx, () => writeSeats(tx, actor, eventId, { lines: { seats }, change, solved }))
       if (written.ok) movedNames.push(...others.map(({ name }) => name))
     }
     const seatId = await loadSeat()
@@ -78,14 +116,4 @@ export async function seatReturned(
       lines.push(say((t, locale) => t("returned.othersMove", { title, names: listed(movedNames, locale) })))
   }
   if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("regrouped.seatsTitle")), lines }])
-  const resumed = await dismissStandIns({ tx, actor, event, now }, { ...state, meetings }, participationId)
-  const passedOn = meetings
-    .filter(
-      ({ id, cancelled }) =>
-        !cancelled && former?.meetings.find((old) => old.id === id)?.chair.includes(participationId),
-    )
-    .filter(({ scopes }) => !resolveScope(scopes, state.participants, ["CHAIR"]).has(participationId))
-    .map(({ title }) => say((t) => t("returned.chairStays", { title })))
-  const chairs = [...resumed, ...passedOn]
-  if (chairs.length > 0) askFirst(tx, [{ title: wordsOf("meetings")((t) => t("onChange.title")), lines: chairs }])
 }

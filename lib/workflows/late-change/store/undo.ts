@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import type { Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import { openDraft } from "@/lib/core/events/store/draft"
@@ -10,7 +11,7 @@ import { patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import { ABOUT_RETURN } from "@/lib/core/presence/rules/remarks"
-import { endPresence, forgetReturnedLeave, lockPresence, supposeBack } from "@/lib/core/presence/store/say"
+import { endPresence, forgetReturnedLeave, lockPresence, restoreYes, supposeBack } from "@/lib/core/presence/store/say"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
@@ -19,9 +20,14 @@ import { askAs, askFirst } from "@/lib/platform/editing"
 import { moveSeats } from "@/lib/seating/store/move"
 import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
+import { loadCovers } from "../queries/covers"
+import { stateOf } from "../queries/work-out"
 import { newcomersOf } from "../rules/before"
-import { type ChangeRecord, recordFormat } from "../schema/record"
+import { isOver } from "../rules/covers"
+import { movesBack } from "../rules/seat-lines"
+import { type Answered, type ChangeRecord, recordFormat } from "../schema/record"
 import { undoAnswers } from "./answers"
+import { endCovers } from "./covers"
 import { movePlacesBack } from "./undo-places"
 import { restoreDays } from "./write-days"
 
@@ -52,6 +58,7 @@ export const undoChange = (
     askAs(tx, "undo")
     askFirst(tx, [{ title: say((t) => t("record.undo")), lines: [say((t) => t("record.undoAsk"))] }])
     const record = recordFormat.open(change.record)
+    if (record.what === "return") return refuse({ code: "no_such_change" })
     const open = await withoutClosedPlans(tx, eventId, record)
     const carrying = { eventId, lateChangeIds: { has: changeId } }
     const published = (await tx.planVersion.count({ where: { ...carrying, status: "PUBLISHED" } })) > 0
@@ -59,6 +66,12 @@ export const undoChange = (
     const differences = await watchArrangements(writing)
     const undo = await undoAnswers(writing, record)
     if (!undo.ok) return undo
+    const roles = await takeCoversBack(writing, changeId)
+    undo.value.answers = [
+      ...roles.answers,
+      ...undo.value.answers.filter(({ by }) => !roles.answers.some((own) => own.by === by)),
+    ]
+    undo.value.told.unshift(...roles.told)
     // The end of leave tells its own differences.
     if (record.presenceId) undo.value.told.push(...(await differences()))
     const places = open.places.map((line) => ({ ...line, was: (!published && line.drafted) || line.was }))
@@ -100,6 +113,18 @@ export const undoChange = (
     return accept({ eventId, needsReview })
   })
 
+/** What is over stays with whoever did it. */
+async function takeCoversBack(writing: Writing, changeId: string): Promise<Answered> {
+  const covers = await loadCovers(writing.tx, { eventId: writing.event.id, changeId })
+  if (covers.length === 0) return { answers: [], told: [] }
+  const { state } = await stateOf(writing.event, writing.tx)
+  return endCovers(
+    writing,
+    covers.filter((cover) => !isOver(cover, state, writing.now)),
+    state,
+  )
+}
+
 /** The record without the seats of meetings that have closed since, which stay as they are. */
 async function withoutClosedPlans(tx: Tx, eventId: string, record: ChangeRecord): Promise<ChangeRecord> {
   const { closedIds } = await closedOf(eventId, tx)
@@ -133,6 +158,7 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
   const person = presenceId === null || record.wasRequest ? null : await lockPresence(tx, eventId, subject.id)
   const receipt = await tx.presence.findFirst({ where: { id: presenceId ?? "", endedAt: null } })
   if (person && receipt) await endPresence(tx, actor, person, receipt, now)
+  if (person && receipt) await restoreYes(tx, receipt)
   for (const { planId, cards } of seats) {
     // A return from leave has seated the person again, and may have moved their neighbours back.
     const rows = await tx.seatAssignment.findMany({
@@ -140,15 +166,7 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
       select: { participationId: true, seatId: true },
     })
     const current = new Map(rows.map(({ participationId, seatId }) => [participationId, seatId]))
-    const moves = cards
-      .filter(({ participationId, from, to }) => !gone.includes(participationId) && from?.seatId !== to?.seatId)
-      .filter(({ participationId, from }) => current.get(participationId) !== from?.seatId)
-      .map(({ participationId, from, to }) => ({
-        participationId,
-        from: to?.seatId ?? (participationId === subject.id ? current.get(subject.id) : null) ?? null,
-        to: from?.seatId ?? null,
-        reason: null,
-      }))
+    const moves = movesBack(cards, current, subject.id, gone)
     if (moves.length === 0) continue
     const moved = await moveSeats(tx, actor, { eventId, planId, moves })
     if (!moved.ok) return moved

@@ -141,7 +141,7 @@ export async function followUp(
     const isMove = isOfTimeOrRoom(record.what)
     const asking = { ...(decisions[key] ?? NO_DECISIONS), compared, unasked: isMove ? ASKED_BY_PUBLISHING : unasked }
     const worked = await findConsequences({ ...writing, read, state: withoutHeldMoves(draft) }, record, asking)
-    if (worked) {
+    if (worked && record.what !== "return") {
       const { meetings, ...lines } = worked.lines
       done.followUps.push({ ...lines, key, what: record.what, name: record.subject.name })
       done.marks.push(worked.shown)

@@ -1,6 +1,6 @@
 // @module-tag long
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest"
-import { recordReturnAction } from "@/app/(office)/events/[eventId]/notices/actions"
+import { recordReturnAction } from "@/app/(office)/events/[eventId]/change/actions"
 import { applyChangeAction } from "@/app/(office)/events/[eventId]/seating/change/actions"
 import { absenteesFor } from "@/lib/core/leave/queries/periods"
 import { clock } from "@/lib/platform/clock"

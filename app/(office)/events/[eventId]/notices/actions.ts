@@ -22,7 +22,7 @@ import { remindOpen } from "@/lib/core/notices/store/remind"
 import { retryMail } from "@/lib/core/notices/store/retry-mail"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
 import { sendNotice, writeNotice } from "@/lib/core/notices/store/send"
-import { correctPeriodInput, decideInput, returnInput } from "@/lib/core/presence/schema"
+import { correctPeriodInput, decideInput } from "@/lib/core/presence/schema"
 import { accept } from "@/lib/kernel/outcome"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
@@ -58,7 +58,6 @@ import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/rep
 import { importChain, importReplies } from "@/lib/workflows/editing/store/aside"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { findPreviewOfReply } from "@/lib/workflows/late-change/queries/offered"
-import { returnToWork } from "@/lib/workflows/late-change/store/resume-work"
 
 const again = () => refresh()
 
@@ -82,12 +81,6 @@ export const decideAction = formAction(
   "presence.decide",
   decideInput,
   editPlan((actor, { presenceId, ...fields }) => decidePresence(actor, presenceId, fields, clock.now())),
-  again,
-)
-export const recordReturnAction = formAction(
-  "presence.return",
-  returnInput,
-  editPlan((actor, input) => returnToWork(actor, input, clock.now())),
   again,
 )
 export const correctLeavePeriodAction = formAction(

@@ -10,7 +10,8 @@ import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, fieldOfInstant } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
-import { correctLeavePeriodAction, correctListedPeriodAction, recordReturnAction } from "./actions"
+import { ReturnButton } from "../change/_components/return-button"
+import { correctLeavePeriodAction, correctListedPeriodAction } from "./actions"
 
 type Props = { actor: Actor; access: EventAccess; participationId?: string; className?: string }
 
@@ -38,18 +39,7 @@ export async function PeriodsPanel({ actor, access, participationId, className }
                 until: label(until ?? plannedEnd) ?? t("end"),
               })}
             </span>
-            {mayReturn ? (
-              <FormDialog
-                size="sm"
-                label={t("return")}
-                about={name}
-                lead={t("returnLead")}
-                submit={t("return")}
-                done={t("returned")}
-                action={recordReturnAction}
-                fixed={{ eventId, id }}
-              />
-            ) : null}
+            {mayReturn ? <ReturnButton size="sm" {...{ eventId, id, name }} /> : null}
             <FormDialog
               size="sm"
               label={t("correct")}

@@ -179,7 +179,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
           blockerCount={pageData.readiness.blockers.length}
         >
           {replaces ? <Callout title={review("replaces.title", { name: replaces.authorName })} /> : null}
-          {published ? <FollowUpLinks eventId={eventId} versionId={published.id} /> : null}
+          {published && published.number !== 1 ? <FollowUpLinks eventId={eventId} versionId={published.id} /> : null}
           {isDirect && pageData.toTell > 0 ? <NoMail actor={actor} /> : null}
         </Review>
       ) : compared ? (

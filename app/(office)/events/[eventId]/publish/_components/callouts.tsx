@@ -34,7 +34,7 @@ export async function NoMail({ actor }: { actor: UserActor }): Promise<ReactNode
   return <Callout tone="amber" title={t("direct.noMail")} action={setUp} />
 }
 
-/** Leads to the pages of a version's late changes, which say who has seen them and what to reprint. */
+/** Leads to the result of each of a version's late changes, or else to its own. */
 export async function FollowUpLinks({
   eventId,
   versionId,
@@ -43,8 +43,13 @@ export async function FollowUpLinks({
   versionId: string
 }): Promise<ReactNode> {
   const [t, records] = await Promise.all([getTranslations("review"), loadPublishedRecords(versionId)])
-  return records.length === 0 ? null : (
+  return (
     <div className="flex flex-wrap gap-2">
+      {records.length === 0 ? (
+        <LinkButton size="sm" href={`/events/${eventId}/change/${versionId}`}>
+          {t("result")}
+        </LinkButton>
+      ) : null}
       {records.map(({ id, subjectName }) => (
         <LinkButton key={id} size="sm" href={`/events/${eventId}/change/${id}`}>
           {t("followUp", { subject: subjectName })}

@@ -75,9 +75,10 @@ export function Review({
     onDecide: (key: string, own: ReviewChoices["decisions"][string]) =>
       setChosen({ ...choices, decisions: { ...choices.decisions, [key]: own } }),
   }
-  const isForRecord = changes?.some(
-    ({ key, changeIds }) => changeIds.includes(only ?? "") && !choices.held.includes(key),
-  )
+  const ticked = changes?.filter(({ key }) => !choices.held.includes(key)) ?? []
+  const recordId = ticked.some(({ changeIds }) => changeIds.includes(only ?? ""))
+    ? only
+    : ticked.find(({ returningIds }) => returningIds.includes(only ?? ""))?.changeIds.at(-1)
   // What the user has not come for stands below the decisions, which it would push out of sight.
   const isAside = ({ key, changeIds }: ListedChange): boolean =>
     firstHeld.includes(key) && !changeIds.includes(only ?? "") && keys.some((own) => !firstHeld.includes(own))
@@ -92,7 +93,7 @@ export function Review({
       {...route}
       draft={{ ...draft, answerBy }}
       review={isCurrent && preview && messages ? { ...choices, shown: preview.shown } : null}
-      next={isForRecord ? `/events/${draft.eventId}/change/${only}` : undefined}
+      next={recordId && `/events/${draft.eventId}/change/${recordId}`}
       people={messages?.people ?? 0}
       reached={messages ? messages.people - messages.byHand : 0}
       onOutdated={() => {

@@ -1,0 +1,13 @@
+import type { z } from "zod"
+import { recordReturn } from "@/lib/core/leave/store/periods"
+import type { returnInput } from "@/lib/core/presence/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
+
+/** 销假 by the office. The roles of the covers `keptIds` stay with their stand-ins for good, and `editPlan` gives the others back. */
+export const returnToWork = (
+  actor: Actor,
+  { keptIds, ...leave }: z.output<typeof returnInput>,
+  now: Date,
+): Promise<Outcome<unknown>> =>
+  recordReturn(actor, leave, now, (tx, holderId) => tx.cover.deleteMany({ where: { id: { in: keptIds }, holderId } }))
