@@ -43,14 +43,14 @@ export function LeaveLine({ words, link, leave, what }: Props) {
       {leave.decisionNote === "" ? null : <span>{t("decisionNote", { note: leave.decisionNote })}</span>}
       {isOpen(standing) ? null : (
         <PostForm link={link} name="withdraw-leave" fields={{ presenceId: leave.id }} className="no-print">
-          {leave.decision === "APPROVED" ? (
-            <Fold title={t(leave.beginsAt ? "leave.return" : "leave.withdraw")}>
-              <p className="mt-0 mb-2">{t(leave.beginsAt ? "leave.returnLead" : "leave.withdrawApproved")}</p>
-              <Send>{t(leave.beginsAt ? "leave.confirmReturn" : "leave.confirmWithdraw")}</Send>
+          {leave.decision === "APPROVED" && leave.beginsAt ? (
+            <Fold title={t("leave.return")}>
+              <p className="m-0 mb-2">{t("leave.returnLead")}</p>
+              <Send>{t("leave.confirmReturn")}</Send>
             </Fold>
           ) : (
             <button type="submit" className="min-h-7 border-0 bg-transparent px-1 text-blue underline">
-              {t("leave.withdraw")}
+              {t(leave.decision === "APPROVED" ? "leave.comeAfterAll" : "leave.withdraw")}
             </button>
           )}
         </PostForm>

@@ -1,12 +1,15 @@
 import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/store"
+import { wordsOf } from "@/lib/core/contracts/words"
 import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { MadeStep } from "@/lib/core/undo-steps/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { askFirst } from "@/lib/platform/editing"
 import { knownPerson } from "../queries/joinable"
 import { keptElsewhere } from "../queries/kept-elsewhere"
 import { ON_LIST } from "../queries/listing"
@@ -17,6 +20,7 @@ import { hasOwnUnits, withUnitMeant } from "../queries/unit-names"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import { isPlaceholder } from "../rules/entry-kind"
 import type { DetailsEdit } from "../rules/former-posts"
+import { isHead, roleNamedBy } from "../rules/heads"
 import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
 import { ANSWERED_FIELDS } from "../schema/origins"
@@ -114,6 +118,7 @@ export async function addParticipant(
   await writeAudit(tx, actor, { eventId, action: "people.create", subject, after: { ...values } })
   // Details that were changed for other events, too, would stay behind.
   if (!known || kept) await keepListed(tx, actor, eventId, await groupedPeople(eventId, tx, [row.id]), "people_added")
+  if (groupId) await keepOneHead(tx, actor, eventId, [row.id], [])
   return accept({ id: row.id, kept })
 }
 
@@ -206,7 +211,50 @@ export async function patchPeople(
     return { eventId, action, subject, before: shown(person, after), after }
   })
   for (const part of inParts(records)) await writeAudits(tx, actor, part)
-  return accept({ changed: changed.length, made: await keepPatch(tx, actor, eventId, changed, patch) })
+  const made = await keepPatch(tx, actor, eventId, changed, patch)
+  const isOfGroup = ["groupId", "duty", "groupRole"].some((field) => field in patch)
+  if (edit === "change" && isOfGroup) await keepOneHead(tx, actor, eventId, ids, changed.filter(isHead))
+  return accept({ changed: changed.length, made })
+}
+
+/** Where an edit has given a group a second head, the one who was named last stays. Who has only moved there with the title gives it up. */
+async function keepOneHead(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  editedIds: readonly string[],
+  wereHeads: readonly GroupedPerson[],
+): Promise<void> {
+  const heads = await tx.participation.findMany({
+    where: {
+      groupRole: "HEAD",
+      ...ON_LIST,
+      group: { participations: { some: { id: { in: [...editedIds] }, groupRole: "HEAD" } } },
+    },
+    select: { id: true, groupId: true },
+    orderBy: [{ listNumber: "asc" }, { id: "asc" }],
+  })
+  const claimOf = ({ id, groupId }: (typeof heads)[number]): number => {
+    const was = wereHeads.find((head) => head.id === id)
+    return !editedIds.includes(id) || was?.groupId === groupId ? 1 : was ? 0 : 2
+  }
+  const leaving = [...groupedBy(heads, ({ groupId }) => groupId).values()].flatMap((own) =>
+    own.every((head) => claimOf(head) === 1) ? [] : own.toSorted((a, b) => claimOf(b) - claimOf(a)).slice(1),
+  )
+  if (leaving.length === 0) return
+  const say = wordsOf("people")
+  for (const person of await groupedPeople(
+    eventId,
+    tx,
+    leaving.map(({ id }) => id),
+  )) {
+    await patchPeople(tx, actor, eventId, [person], {
+      duty: roleNamedBy(person.duty) ? "" : person.duty,
+      groupRole: null,
+    })
+    const line = say((t) => t("oneHead.line", { name: person.name, group: person.groupName }))
+    askFirst(tx, [{ title: say((t) => t("oneHead.title")), lines: [line] }])
+  }
 }
 
 /**

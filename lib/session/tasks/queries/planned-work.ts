@@ -1,6 +1,9 @@
+import { max } from "date-fns"
 import type { CurrentEvent, Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
+import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import { dayOf, instantOf, midnightOf, shortDay } from "@/lib/kernel/zoned"
@@ -14,6 +17,13 @@ import { STILL_TO_DO, taskRecords } from "./tasks"
 /** A row names so many tasks, and counts the rest. */
 export const NAMED = 3
 
+const CODES = {
+  ownerAway: "tasks_owner_away",
+  overdue: "tasks_overdue",
+  unownedSoon: "tasks_unowned",
+  unconfirmed: "tasks_unconfirmed",
+}
+
 /** One row for each reason that these tasks give. Work that is all the reader's own is left to their own rows. */
 async function loadRows(
   { now, locale, personId }: WaitingInput,
@@ -21,7 +31,12 @@ async function loadRows(
   ids: readonly string[],
 ): Promise<WaitingItem[]> {
   const records = await taskRecords(eventId, db(), ids)
-  const byReason = groupedBy(records, (task) => findAttentionReason(task, now, zone))
+  const presenceOf = await presenceOfPeople([...new Set(records.flatMap(({ ownerId }) => ownerId ?? []))])
+  const isOwnerAway = ({ ownerId, dueAt }: (typeof records)[number]): boolean =>
+    ownerId !== null && absentOf([ownerId], presenceOf(ownerId).presence, max([now, dueAt ?? now])).length > 0
+  const byReason = groupedBy(records, (task) =>
+    isOwnerAway(task) ? "ownerAway" : findAttentionReason(task, now, zone),
+  )
   byReason.delete(null)
   if (byReason.size === 0) return []
   const places = await db().participation.findMany({
@@ -31,7 +46,8 @@ async function loadRows(
   const owners = new Map(places.map((place) => [place.id, place]))
   const t = wordsFor(locale, "tasks")
   const tonight = instantOf(dayOf(now, zone), "23:59", zone) ?? now
-  return ATTENTION_REASONS.map((reason) => ({ reason, tasks: byReason.get(reason) ?? [] }))
+  return (["ownerAway", ...ATTENTION_REASONS] as const)
+    .map((reason) => ({ reason, tasks: byReason.get(reason) ?? [] }))
     .filter(({ tasks }) => tasks.some(({ ownerId }) => owners.get(ownerId ?? "")?.personId !== personId))
     .map(({ reason, tasks }) => {
       const named = tasks.slice(0, NAMED).map(({ title, ownerId, dueAt }) => {
@@ -41,22 +57,22 @@ async function loadRows(
       })
       const first = tasks[0]?.dueAt ? new Date(tasks[0].dueAt) : tonight
       return {
-        code: { overdue: "tasks_overdue", unownedSoon: "tasks_unowned", unconfirmed: "tasks_unconfirmed" }[reason],
+        code: CODES[reason],
         id: eventId,
         // A confirmation is late already, however far off the work is.
         due: reason === "unconfirmed" && first > tonight ? tonight : first,
         kind: t("waiting.kind"),
         sentence: t(`waiting.${reason}`, { count: tasks.length }),
         detail: t("waiting.some", { tasks: listed(named, locale), more: tasks.length - named.length }),
-        href: `/events/${eventId}/tasks?show=${reason}`,
-        button: t(reason === "unownedSoon" ? "waiting.assign" : "waiting.work"),
+        href: `/events/${eventId}/tasks${reason === "ownerAway" ? "" : `?show=${reason}`}`,
+        button: t(reason === "unownedSoon" || reason === "ownerAway" ? "waiting.assign" : "waiting.work"),
         marks: "tasks",
         eventId,
       }
     })
 }
 
-/** For whoever plans an event's tasks: its work that is overdue, due soon without an owner, or unconfirmed. */
+/** For whoever plans an event's tasks: its work whose owner is away, or that is overdue, due soon without an owner, or unconfirmed. */
 export const plannedWork: Waiting = async (input) => {
   const { actor, now, zone, events } = input
   const eventIds = idsWhere(events, ({ id, membership }) => id !== OFFICE_ID && mayPlanTasks(actor, membership))
@@ -70,6 +86,7 @@ export const plannedWork: Waiting = async (input) => {
       eventId: { in: eventIds },
       OR: [
         { dueAt: { lt: now } },
+        { owner: { presence: { some: { decision: "APPROVED", noticeId: null, endedAt: null } } } },
         { ownerId: null, dueAt: { lte: latest(dueSoonLimit) } },
         { status: "OPEN", needsAccepting: true, assignedAt: { lt: latest(midnightOf) } },
       ],

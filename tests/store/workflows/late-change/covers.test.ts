@@ -6,6 +6,7 @@ import { changesSince } from "@/lib/session/itineraries/queries/changes-since"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { POST_ROLE } from "@/lib/session/shifts/schema"
+import { plannedWork } from "@/lib/session/tasks/queries/planned-work"
 import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { previewReturn } from "@/lib/workflows/editing/store/preview-return"
@@ -120,6 +121,27 @@ test("a return before the opening restores the rostrum, is listed until it is pu
     expect(JSON.stringify(await changesSince(reader, await ownPart(reader), 0))).not.toMatch(/担任/)
   }
   expect(await db().cover.count()).toBe(0)
+})
+
+test("Today says that the owner of a task is away, where nobody has been named for it", async () => {
+  const { session, idOf, asked, confirm, chairedBy } = await lateDesk()
+  const { eventId, organiser } = session
+  const { id } = await db().task.create({ data: { eventId, kind: "OTHER", title: "审核讲话", ownerId: idOf("李龚") } })
+  const leave = { what: "leave", who: idOf("李龚"), scope: "event", reason: "发烧", approvedBy: "李秋实" }
+  accepted(await confirm(asked(leave, { answers: { ...chairedBy("张三"), [`tasks:owner ${id}`]: "" } })))
+  const { event, membership } = await eventFor(organiser, eventId)
+  const events = new Map([[eventId, { ...event, membership }]])
+  const rows = await plannedWork({
+    actor: organiser,
+    now: at("2027-01-13", "07:00"),
+    zone: event.zone,
+    locale: "en",
+    events,
+  })
+  expect(rows[0]).toMatchObject({
+    sentence: "1 task has an owner who is away",
+    detail: expect.stringContaining("李龚"),
+  })
 })
 
 test("an undo gives all roles back", async () => {
