@@ -85,9 +85,15 @@ async function seatsToReturn(
     })
     const [first] = unseated
     if (!first) return []
-    const toSeat = unseated.find(({ id }) => !isDrafted(id))
+    const undrafted = unseated.find(({ id }) => !isDrafted(id))
+    // The review takes back what a late change has done to the seats.
+    const isRestored =
+      !isSmallMeeting(version.event) && lapsed.some((absence) => absence.who === who && absence.changeId)
+    const toSeat = isRestored ? undefined : undrafted
     const next = toSeat ? "seat" : "publish"
-    const publishing = isSmallMeeting(version.event) ? `/meetings/${first.id}` : `/events/${eventId}/publish`
+    const publishing = isSmallMeeting(version.event)
+      ? `/meetings/${first.id}`
+      : `/events/${eventId}/publish${isRestored ? `?only=${who}` : ""}`
     const titles = unseated.map(({ title }) => title)
     return [
       {
@@ -97,7 +103,7 @@ async function seatsToReturn(
         due: new Date(first.startsAt ?? 0),
         kind: t("kind"),
         sentence: t("sentence", { name }),
-        detail: t(`details.${next}`, { meetings: listed(titles, locale), direct }),
+        detail: t(`details.${isRestored && undrafted ? "review" : next}`, { meetings: listed(titles, locale), direct }),
         href: toSeat ? `/events/${eventId}/seating/${toSeat.id}` : publishing,
         button: t(`buttons.${next}`, { direct }),
         marks: toSeat ? "seating" : "publish",

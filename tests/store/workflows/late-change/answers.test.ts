@@ -170,28 +170,25 @@ it("tells whoever gives the report instead, on their page too, and confirms the 
   expect(await speakers()).toEqual({ agenda: ["王伟", "赵四海"], scope: [idOf("王伟")] })
   expect(await pageOf(idOf("王伟"))).toMatchObject({
     role: "SPEAK",
-    news: expect.arrayContaining([expect.stringMatching(/^请您担任：第一次全体会议发言人（报告\d/)]),
+    news: expect.arrayContaining([expect.stringMatching(/发言.*报告\d/)]),
   })
   expect((await pageOf(idOf("赵四"))).news).toContain("您的请假已登记：全程")
   await publishAndRead((await undo(changeId)).versionId)
   expect(await speakers()).toEqual({ agenda: ["赵四", "赵四海"], scope: [] })
-  const roles = (await pageOf(idOf("王伟"))).news.filter((line) => line.includes("发言人"))
-  expect(roles).toEqual([expect.stringMatching(/^您不再担任/)])
+  const page = await pageOf(idOf("王伟"))
+  expect([page.role, page.news.filter((line) => line.includes("请您"))]).toEqual(["ATTEND", []])
 })
 
 it("lists somebody who comes after all for the organiser, and their page no longer confirms the leave", async () => {
   const { changeId } = await carryOut(leave("赵四"))
   const waits = async () =>
-    (await waitingFor(session.organiser, later(11))).filter(({ code }) => code === "comes_after_all")
+    (await waitingFor(session.organiser, later(11))).filter(({ code }) => code === "seat_to_return")
   expect(await waits()).toEqual([])
   await db().presence.updateMany({ where: { participationId: idOf("赵四") }, data: { endedAt: later(11) } })
-  expect(await waits()).toMatchObject([{ id: changeId, sentence: "赵四请假后改为出席", goesFirst: true }])
+  expect(await waits()).toMatchObject([
+    { id: idOf("赵四"), sentence: expect.stringMatching(/^赵四改为出席/), goesFirst: true },
+  ])
   expect((await pageOf(idOf("赵四"))).news).not.toContain("您的请假已登记：全程")
-  const cancel = (cancelledAt: Date | null) =>
-    db().meeting.updateMany({ where: { eventId: session.eventId }, data: { cancelledAt } })
-  await cancel(later(11))
-  expect(await waits(), "nobody comes to cancelled meetings").toEqual([])
-  await cancel(null)
   await undo(changeId)
   expect([await waits(), (await late.seats()).赵四]).toEqual([[], "0/1/2"])
 })

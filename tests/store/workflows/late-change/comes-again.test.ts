@@ -11,7 +11,7 @@ import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
-import { undoAndReview } from "@/tests/support/late-change"
+import { reviewChange, undoAndReview } from "@/tests/support/late-change"
 import { accepted, NOW, published } from "../publishing/flow"
 import { lateDesk, later } from "./desk"
 
@@ -64,14 +64,15 @@ test.each([
   ["is withdrawn", "withdraw", false],
   ["is withdrawn while other leave stands", "withdraw", true],
   ["is refused after all", "refuse", false],
-] as const)("when leave %s, Today leads to the undo, which gives the published seat back", async (_, end, other) => {
+] as const)("when leave %s, Today leads to the review, which gives the published seat back", async (_, end, other) => {
   const leave = await onLeave()
   if (other) await leave.grant("day:2027-01-14")
-  const changeId = await leave.clearSeat()
+  await leave.clearSeat()
   expect(await leave.today()).toEqual([])
   await leave[end]()
-  expect(await leave.today()).toMatchObject([{ href: `/events/${leave.eventId}/change/${changeId}` }])
-  const versionId = await leave.undo(changeId)
+  const { eventId, organiser, who } = leave
+  expect(await leave.today()).toMatchObject([{ href: `/events/${eventId}/publish?only=${who}` }])
+  const { versionId } = accepted(await reviewChange(organiser, { eventId, changeId: who }, later(8)))
   expect(await leave.today()).toEqual([])
   await leave.publish(versionId)
   expect([await leave.hasPublishedSeat(), await leave.today()]).toEqual([true, []])

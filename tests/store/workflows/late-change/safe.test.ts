@@ -90,22 +90,19 @@ async function fullRostrum(): Promise<void> {
   await published(session)
 }
 
-it("moves the fewest cards once the seats are settled, names what that costs, and still publishes", async () => {
+it("keeps the order of rank on a rostrum, unless the organiser chooses to move fewer cards, and then names what that costs", async () => {
   await fullRostrum()
   const moved = ({ seats }: ChangeLines) => seats.flatMap(({ cards }) => cards.filter(({ to }) => to)).length
   const before = await late.seats()
-  const { lines, changeId } = await carryOut(leave("张三"))
+  const { lines: usual } = await late.desk(leave("张三"))
+  expect([moved(usual) > 1, problemsOf(usual)]).toEqual([true, []])
+  const { lines, changeId } = await carryOut({ ...leave("张三"), seats: { [late.session.opening]: "closeUp" } })
   expect([lines.seats[0]?.method, moved(lines)]).toEqual(["closeUp", 1])
   expect(problemsOf(lines)).toEqual([expect.stringMatching(/^第一次全体会议：主席台第 1 排有 \d 人的次序.*原因/)])
   const renamed = await carryOut(late.asked({ what: "details", who: late.idOf("李龚"), name: "李恭" }))
   for (const id of [renamed.changeId, changeId])
     accepted(await undoAndReview(session.organiser, { eventId: session.eventId, changeId: id }, later(9)))
   expect(await late.seats()).toEqual(before)
-  await unprinted()
-  expect(moved((await late.desk(leave("张三"))).lines)).toBe(1)
-  const { lines: unbound } = await late.desk({ ...leave("张三"), seats: { [late.session.opening]: "reseat" } })
-  expect(moved(unbound)).toBeGreaterThan(1)
-  expect(problemsOf(unbound)).toEqual([])
 })
 
 it("does not reshuffle the published seats for a newcomer, though no card is printed", async () => {

@@ -127,7 +127,7 @@ test("the desk enters no leave beside an approved request, asks for no approver,
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
 
-test("a sick day that is deleted after the desk has cleared the seat leaves no leave, and Today offers the undo", async () => {
+test("a sick day that is deleted after the desk has cleared the seat leaves no leave, and Today offers the seat", async () => {
   const busy = await busySession()
   const { organiser, personId } = busy
   const span = { personId, title: "就医", day: "2027-01-13", from: "08:00", endDay: "2027-01-13", to: "18:00" }
@@ -136,10 +136,10 @@ test("a sick day that is deleted after the desk has cleared the seat leaves no l
   const from = (scope: string) => busy.asked({ what: "leave", who: busy.id, scope })
   // The second day is not covered.
   expect(codeOf(await busy.confirm(from("event"), { publish: false }))).toBe("needs_approver")
-  const { changeId } = accepted(await busy.confirm(from(`meeting:${busy.opening}`)))
+  accepted(await busy.confirm(from(`meeting:${busy.opening}`)))
   accepted(await editPlan(removeAppointment)(organiser, { holdId }))
   expect(await db().presence.count({ where: { endedAt: null } })).toBe(0)
-  expect((await waitingFor(organiser, NOW)).find(({ code }) => code === "comes_after_all")?.id).toBe(changeId)
+  expect((await waitingFor(organiser, NOW)).find(({ code }) => code === "seat_to_return")?.id).toBe(busy.id)
 })
 
 test("of two leaves, the one that stays keeps free what falls into it", async () => {
