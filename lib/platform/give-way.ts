@@ -1,6 +1,6 @@
 // Sending thousands of mails fills the main thread. Each of the hundreds of statements of a request would wait behind it, perhaps with the event locked.
 
-import { setImmediate as nextTurn, setTimeout as pause } from "node:timers/promises"
+import { setImmediate as nextTurn } from "node:timers/promises"
 import { inTurn } from "./in-turn"
 import { isInJob } from "./running-job"
 
@@ -22,5 +22,5 @@ export async function giveRightOfWay(answered: Promise<void>): Promise<void> {
 /** Await it between the steps of long work. In a job that holds no lock, it slows the steps down while users wait. */
 export function giveWay(): Promise<void> {
   if (requests.open === 0 || !isInJob()) return nextTurn()
-  return requests.turns(() => (requests.open > 0 ? pause(STEP_MS) : nextTurn()))
+  return requests.turns(() => (requests.open > 0 ? new Promise((end) => setTimeout(end, STEP_MS)) : nextTurn()))
 }

@@ -1,6 +1,4 @@
 import { z } from "zod"
-import type { Candidate } from "@/lib/core/names/rules/candidates"
-import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import type { Participant } from "@/lib/core/people/schema"
 import { NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
@@ -9,7 +7,7 @@ import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { type Held, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
+import { textIn, type Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
 import {
   type Absence,
@@ -26,6 +24,7 @@ import {
 } from "./change"
 import { kindsOf } from "./change-kinds"
 import { keptPassings } from "./kept-passings"
+import { choiceOf } from "./role-choice"
 import { wordsOf } from "./words"
 
 /** Something that the absent person holds and somebody else can take over. */
@@ -80,8 +79,6 @@ type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> &
     readonly recast?: (change: Change, passings: readonly Passing[]) => Answer["recast"]
   }
 
-/** As many successors as a list offers. More are searched. */
-const LISTED = 12
 const say = wordsOf("lateChange")
 const named = ({ id, name }: Named): Named => ({ id, name })
 
@@ -149,30 +146,10 @@ const leftToNoun = ({ toldBy }: Roles, lines: readonly Told[]): Told[] =>
     return part ? { ...line, part, about: `role ${line.about}` } : line
   })
 
-/** People as a picker offers them. */
-export const offeredPeople = (people: readonly Participant[]): (Candidate & Record<"unit" | "post", string>)[] =>
-  withSearchKeys(
-    people.map(({ id, name, unit, post, groupShortName }) => ({ id, name, unit: unit || groupShortName, post })),
-  )
-
-function choiceOf(role: Role, to: Named | null): AnswerLine["choice"] {
-  const { name, empty, takesNew } = role
-  const people = offeredPeople(preferring(eligibleFor(role), [to?.id]))
-  const nobody = { value: "", label: say((t) => t(empty ? "role.nobody" : "role.later")) }
-  const choice = { label: name, value: to ? to.id || NEW_NAME + to.name : "" }
-  if (takesNew) return { ...choice, options: [nobody], people, takesNew }
-  if (people.length > LISTED) return { ...choice, options: [nobody], people }
-  const options = people.map(({ id, name: own, unit, post }) => ({
-    value: id,
-    label: inEveryLanguage(() => [own, unit, post].filter(Boolean).join(" ")),
-  }))
-  return { ...choice, options: [...options, nobody] }
-}
-
 function proposalOf(change: Change, from: Named, role: Role) {
   const { key, name, empty, memo } = role
   const to = successorOrNew(change, role)
-  const choice = choiceOf(role, to)
+  const choice = choiceOf(role, preferring(eligibleFor(role), [to?.id]), to)
   if (!to && !empty) {
     const words = say((t, locale) => t("role.open", { role: textIn(name, locale), from: from.name }))
     // Only of an absence can the page of the change find out later that the line was settled.

@@ -1,4 +1,4 @@
-import { AWAY, DETAILS, GONE } from "@/lib/core/contracts/change-kinds"
+import { AWAY, DAYS, DETAILS, GONE, LOSSES, OF_MEETING } from "@/lib/core/contracts/change-kinds"
 import type { Noun } from "@/lib/core/contracts/noun"
 import { lateChangeTables } from "./tables"
 
@@ -8,8 +8,8 @@ export const lateChange = {
   changes: [
     { kinds: [...AWAY, "removed", ...GONE], tables: "Cover", followedBy: "lib/workflows/late-change/store/covers.ts" },
     {
-      kinds: ["added", ...DETAILS],
-      notConcerned: "A cover has the ids of its people, and ends only when its holder is back.",
+      kinds: ["added", ...DETAILS, ...OF_MEETING, ...DAYS, ...LOSSES],
+      notConcerned: "A cover has the ids of its people and its meeting, and ends only when its holder is back.",
     },
   ],
 } satisfies Noun

@@ -1,13 +1,10 @@
 import { setImmediate as nextTurn } from "node:timers/promises"
-import { expect, test, vi } from "vitest"
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { giveRightOfWay, giveWay } from "@/lib/platform/give-way"
 import { asJob } from "@/lib/platform/running-job"
 
-const pauses = vi.hoisted(() => [])
-vi.mock("node:timers/promises", async (original) => ({
-  ...(await original()),
-  setTimeout: () => new Promise((end) => pauses.push(end)),
-}))
+beforeEach(() => vi.useFakeTimers({ toFake: ["setTimeout"] }))
+afterEach(() => vi.useRealTimers())
 
 async function settle() {
   for (let turn = 0; turn < 5; turn++) await nextTurn()
@@ -21,12 +18,12 @@ test("while a request is open, the steps of all jobs pass one at a time, and aft
   await giveWay()
   await settle()
   expect(passed).toEqual([])
-  pauses.shift()()
+  vi.runOnlyPendingTimers()
   await settle()
   expect(passed).toEqual([1])
   answer()
   await request
-  pauses.shift()()
+  vi.runOnlyPendingTimers()
   await Promise.all(steps)
-  expect([passed, pauses]).toEqual([[1, 2, 3], []])
+  expect([passed, vi.getTimerCount()]).toEqual([[1, 2, 3], 0])
 })

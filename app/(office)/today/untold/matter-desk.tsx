@@ -15,7 +15,7 @@ import { peopleIn } from "@/lib/workflows/by-hand/rules/lines"
 import { toldBesideGroup, toldByText } from "@/lib/workflows/by-hand/rules/settle"
 import { staffText } from "@/lib/workflows/by-hand/rules/staff-text"
 import { isFirstNotice, sayTo } from "@/lib/workflows/by-hand/rules/texts"
-import type { HandLine, Matter } from "@/lib/workflows/by-hand/schema"
+import type { HandLine, Matter, UnitOfMatter } from "@/lib/workflows/by-hand/schema"
 import { noteNumbersShown } from "@/lib/workflows/by-hand/store/own-text"
 import { SchedulePictures } from "../../events/[eventId]/print/schedule-pictures"
 import { AddPhoneLink } from "./add-phone-link"
@@ -39,6 +39,19 @@ type Props = {
   callsFirst?: boolean | undefined
   /** Stands below the people. */
   children?: ReactNode
+}
+
+function Units({ round, units, title }: { round: string; units: readonly UnitOfMatter[]; title: string }): ReactNode {
+  return units.length === 0 ? null : (
+    <details className="border-line-2 border-t">
+      <summary className={SUMMARY}>{title}</summary>
+      <ul className="m-0 list-none p-0">
+        {units.map((unit) => (
+          <UnitRow key={unit.unit} round={round} unit={unit} />
+        ))}
+      </ul>
+    </details>
+  )
 }
 
 /** What waits in one matter: the text for the group, and beside it the people for whom that is not enough. */
@@ -98,17 +111,8 @@ export async function MatterDesk({
   const omitsPersonal =
     shared !== null && open.some(({ news }) => news?.opening?.forGroup && news.opening.hasPersonalPart)
   const way = t(units.length === 0 ? "oneByOne" : isByDelegation ? "byDelegation" : "byUnit")
-  const byUnit =
-    units.length > 0 ? (
-      <details className="border-line-2 border-t">
-        <summary className={SUMMARY}>{t(isByDelegation ? "byDelegation" : "byUnit")}</summary>
-        <ul className="m-0 list-none p-0">
-          {units.map((unit) => (
-            <UnitRow key={unit.unit} round={round} unit={unit} />
-          ))}
-        </ul>
-      </details>
-    ) : null
+  const byUnit = <Units {...{ round, units }} title={t(isByDelegation ? "byDelegation" : "byUnit")} />
+  const columns = classNames("grid items-start gap-4", shared !== null && "lg:grid-cols-2")
   const link = page ? null : (
     <Link
       href={peopleAddressOf(round)}
@@ -119,13 +123,7 @@ export async function MatterDesk({
     </Link>
   )
   return (
-    <div
-      className={
-        callsFirst
-          ? "flex flex-col-reverse gap-4"
-          : classNames("grid items-start gap-4", shared !== null && "lg:grid-cols-2")
-      }
-    >
+    <div className={callsFirst ? "flex flex-col-reverse gap-4" : columns}>
       {shared ? (
         <Panel
           title={t("forGroup")}

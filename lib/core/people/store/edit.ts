@@ -4,7 +4,6 @@ import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { MadeStep } from "@/lib/core/undo-steps/schema"
 import type { Actor } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { clock } from "@/lib/platform/clock"
@@ -15,6 +14,7 @@ import { keptElsewhere } from "../queries/kept-elsewhere"
 import { ON_LIST } from "../queries/listing"
 import { type GroupedPerson, groupedPeople } from "../queries/participants"
 import { readRequestedPlaces } from "../queries/placeholders"
+import { loadReplacedHeads } from "../queries/replaced-heads"
 import { findTaskOwner } from "../queries/task-owner"
 import { hasOwnUnits, withUnitMeant } from "../queries/unit-names"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
@@ -217,37 +217,16 @@ export async function patchPeople(
   return accept({ changed: changed.length, made })
 }
 
-/** Where an edit has given a group a second head, the one who was named last stays. Who has only moved there with the title gives it up. */
+/** Ends the role of the heads that these people have replaced. */
 async function keepOneHead(
   tx: Tx,
   actor: Actor,
   eventId: string,
-  editedIds: readonly string[],
+  ids: readonly string[],
   wereHeads: readonly GroupedPerson[],
 ): Promise<void> {
-  const heads = await tx.participation.findMany({
-    where: {
-      groupRole: "HEAD",
-      ...ON_LIST,
-      group: { participations: { some: { id: { in: [...editedIds] }, groupRole: "HEAD" } } },
-    },
-    select: { id: true, groupId: true },
-    orderBy: [{ listNumber: "asc" }, { id: "asc" }],
-  })
-  const claimOf = ({ id, groupId }: (typeof heads)[number]): number => {
-    const was = wereHeads.find((head) => head.id === id)
-    return !editedIds.includes(id) || was?.groupId === groupId ? 1 : was ? 0 : 2
-  }
-  const leaving = [...groupedBy(heads, ({ groupId }) => groupId).values()].flatMap((own) =>
-    own.every((head) => claimOf(head) === 1) ? [] : own.toSorted((a, b) => claimOf(b) - claimOf(a)).slice(1),
-  )
-  if (leaving.length === 0) return
   const say = wordsOf("people")
-  for (const person of await groupedPeople(
-    eventId,
-    tx,
-    leaving.map(({ id }) => id),
-  )) {
+  for (const person of await loadReplacedHeads(tx, eventId, ids, wereHeads)) {
     await patchPeople(tx, actor, eventId, [person], {
       duty: roleNamedBy(person.duty) ? "" : person.duty,
       groupRole: null,

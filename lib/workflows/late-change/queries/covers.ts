@@ -1,7 +1,7 @@
 import type { Named } from "@/lib/core/contracts/change"
 import { keptPassings } from "@/lib/core/contracts/kept-passings"
 import type { Prisma } from "@/lib/generated/prisma/client"
-import type { Tx } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import type { Cover } from "../rules/covers"
 
 const NAMED = { select: { id: true, person: { select: { name: true } } } } as const
@@ -18,3 +18,6 @@ export async function loadCovers(tx: Tx, where: Prisma.CoverWhereInput): Promise
     standIn: standIn && named(standIn),
   }))
 }
+
+export const loadCoversOfChange = (eventId: string, changeId: string): Promise<Cover[]> =>
+  loadCovers(db(), { eventId, changeId })

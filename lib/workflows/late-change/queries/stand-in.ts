@@ -1,5 +1,5 @@
 import type { Change } from "@/lib/core/contracts/change"
-import { offeredPeople } from "@/lib/core/contracts/roles"
+import { offeredPeople } from "@/lib/core/contracts/role-choice"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import type { AnswerPart } from "../schema/lines"

@@ -66,8 +66,11 @@ async function dropLines({ tx }: Writing, covers: readonly Cover[]): Promise<voi
     const change = id && (await tx.lateChange.findUnique({ where: { id }, select: { id: true, record: true } }))
     if (!change) continue
     const record = recordFormat.open(change.record)
-    const told = record.told.filter(({ about }) => !own.some(({ key }) => [key, `role ${key}`].includes(about ?? "")))
-    await tx.lateChange.update({ where: { id: change.id }, data: { record: recordFormat.freeze({ ...record, told }) } })
+    const lines = record.told.filter(({ about }) => !own.some(({ key }) => [key, `role ${key}`].includes(about ?? "")))
+    await tx.lateChange.update({
+      where: { id: change.id },
+      data: { record: recordFormat.freeze({ ...record, told: lines }) },
+    })
   }
 }
 

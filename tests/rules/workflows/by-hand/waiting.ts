@@ -60,7 +60,13 @@ export function derivedMatter(readers: Record<string, Reader>): Matter {
     const messages = heard.map(({ round }) =>
       message(name, round, [], { subject: "plan", ...more }, { isDerived: true }),
     )
-    return { messages, heard, signature: ["秘书处"], news: { title: opening?.title ?? "安排有变", opening, lines } }
+    return {
+      messages,
+      heard,
+      signature: ["秘书处"],
+      starts: new Map(),
+      news: { title: opening?.title ?? "安排有变", opening, lines },
+    }
   })
   const all = people.flatMap(({ messages }) => messages).sort((a, b) => +a.createdAt - +b.createdAt)
   return mattersOf(all, linesOf(all, new Map(people.map((own) => [lineKey(own.messages[0]), own]))))[0]

@@ -10,11 +10,10 @@ import { absenteesFor } from "@/lib/core/leave/queries/periods"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
 import { currentLocale } from "@/lib/platform/i18n"
 import { printedCards } from "@/lib/session/documents/queries/prints"
 import { loadConcernedIds } from "@/lib/workflows/late-change/queries/concerned"
-import { loadCovers } from "@/lib/workflows/late-change/queries/covers"
+import { loadCoversOfChange } from "@/lib/workflows/late-change/queries/covers"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { appliedVersionFor, withReturnedSeats } from "@/lib/workflows/late-change/queries/result"
@@ -105,7 +104,7 @@ export default async function ChangeRecordPage({ params }: Props) {
         <ChangeResult
           calls={publishedAt ? <Calls {...{ actor, eventId, ids }} since={at} /> : null}
           cards={groupCardChanges(shown.seats)}
-          covers={await loadCovers(db(), { eventId, changeId })}
+          covers={await loadCoversOfChange(eventId, changeId)}
           zone={zone}
         />
         {lines.length > 0 ? (
