@@ -1,7 +1,7 @@
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import type { Participant } from "@/lib/core/people/schema"
-import type { Worded } from "@/lib/kernel/worded"
+import { inEveryLanguage, type Worded } from "@/lib/kernel/worded"
 import { type AnswerLine, type Named, NEW_NAME } from "./change"
 import { wordsOf } from "./words"
 
