@@ -1,13 +1,14 @@
 import { useTranslations } from "next-intl"
 import { type ReactElement, useId } from "react"
-import { canJoinOnline, type JoinDetails } from "@/lib/kernel/joining/details"
+import { linesAboutCodes } from "@/lib/kernel/joining/corrections"
+import { canJoinOnline, digitsOf, type JoinDetails } from "@/lib/kernel/joining/details"
 import { hasSameCodes, readChosenInvitation } from "@/lib/kernel/joining/form-edits"
 import type { Invitation } from "@/lib/kernel/joining/invitation"
 import { officeProfile } from "@/lib/kernel/office-profile"
 
 const MOST_LINKS = 10
 /** So many characters of a reply are shown. */
-const QUOTED = 300
+const QUOTED = 600
 
 const meetCodeOf = ({ joinUrl }: JoinDetails): string | undefined =>
   /^https:\/\/meet\.google\.com\/([a-z-]+)/.exec(joinUrl)?.[1]
@@ -16,6 +17,24 @@ const meetCodeOf = ({ joinUrl }: JoinDetails): string | undefined =>
 export type Pasted = Invitation & { text: string; before: JoinDetails }
 
 export const hasChoices = ({ choices, corrections }: Invitation): boolean => choices.length + corrections.length > 0
+
+/** What a correction does to a link that it cannot change with the meeting ID. */
+const linkNewsOf = (corrected: JoinDetails, quoted: JoinDetails): "lost" | "kept" | "same" => {
+  if (quoted.joinUrl === "" || digitsOf(corrected.joinNumber) === digitsOf(quoted.joinNumber)) return "same"
+  if (corrected.joinUrl === "") return "lost"
+  return corrected.joinUrl.includes(digitsOf(corrected.joinNumber)) ? "same" : "kept"
+}
+
+/** The lines of a reply that are about codes, or else its beginning, to compare with the fields. */
+export function QuotedReply({ reply, passcode }: { reply: readonly string[]; passcode: string }): ReactElement {
+  const about = linesAboutCodes(reply, passcode)
+  const lines = about.length > 0 ? about : reply.filter((line) => line.trim() !== "")
+  return (
+    <blockquote className="mx-0 my-1 whitespace-pre-line border-line border-l-2 pl-2 text-ink text-sm empty:hidden [overflow-wrap:anywhere] sm:col-span-full">
+      {lines.join("\n").slice(0, QUOTED)}
+    </blockquote>
+  )
+}
 
 type Props = { pasted: Pasted; onChoose: (details: JoinDetails) => void }
 
@@ -44,7 +63,7 @@ export function JoinChoices({
         number: version.joinNumber || meetCodeOf(version) || "none",
         passcode: version.joinPasscode || "none",
         source,
-        losesLink: String(source === "reply" && details.joinUrl !== "" && version.joinUrl === ""),
+        link: source === "reply" ? linkNewsOf(version, details) : "same",
       }),
       () => version,
     )
@@ -55,16 +74,11 @@ export function JoinChoices({
       </legend>
       {corrections.length > 0 ? (
         <>
-          <blockquote className="m-0 line-clamp-4 whitespace-pre-line border-line border-l-2 pl-2 text-ink-2 text-sm [overflow-wrap:anywhere]">
-            {reply
-              .join("\n")
-              .replace(/\s*\n\s*/g, "\n")
-              .trim()
-              .slice(0, QUOTED)}
-          </blockquote>
+          <QuotedReply reply={reply} passcode={before.joinPasscode} />
           {corrections.map((version) => codes(version, "reply"))}
           {canJoinOnline(before) && hasSameCodes(details, before) ? null : codes(details, "invitation")}
           {canJoinOnline(before) ? codes(before, "form") : null}
+          <p className="m-0 text-[13px] text-ink-2">{t("typeInstead")}</p>
         </>
       ) : (
         choices

@@ -20,7 +20,7 @@ import { readPasted, withPasted } from "@/lib/kernel/joining/form-edits"
 import { LONGEST_INVITATION } from "@/lib/kernel/joining/invitation"
 import { classifyLink } from "@/lib/kernel/joining/links"
 import { officeProfile } from "@/lib/kernel/office-profile"
-import { hasChoices, JoinChoices, type Pasted } from "./join-choices"
+import { hasChoices, JoinChoices, type Pasted, QuotedReply } from "./join-choices"
 
 type Props = {
   value: SomeJoinDetails
@@ -147,10 +147,13 @@ export function JoinFields({ value, onChange, hint, isRefused, className }: Prop
         </>
       ) : null}
       <p role="status" className="m-0 text-pine text-sm empty:hidden sm:col-span-2">
-        {taken.some((field) => field !== "joinUrl") ? t("taken", { fields: named(taken) }) : null}
+        {taken.some((field) => field !== "joinUrl") && !read?.hasRemarkOnCodes
+          ? t("taken", { fields: named(taken) })
+          : null}
         {read?.hasRemarkOnCodes && !isAsking ? <span className="block text-seal">{t("checkCodes")}</span> : null}
         {lost.length > 0 ? <span className="block text-seal">{t("dropped", { fields: named(lost) })}</span> : null}
       </p>
+      {read?.hasRemarkOnCodes && !isAsking ? <QuotedReply reply={read.reply} passcode={details.joinPasscode} /> : null}
     </div>
   )
 }

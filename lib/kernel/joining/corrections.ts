@@ -9,6 +9,7 @@ const MEETING_NUMBER = /(?<![\d+])\d(?:[ -]?\d){8,14}(?!\d)/g
 const PASSCODE = /(?<![a-z\d]|\d[:/.-])(?!20\d\d\b)(?=[a-z]{0,19}\d)[a-z\d]{4,20}(?![a-z\d]|[:/.-]\d)/gi
 const MEET = "https://meet.google.com/"
 const MEET_CODE = /(?<![a-z-])[a-z]{3}-[a-z]{4}-[a-z]{3}(?![a-z-])/g
+const NO_PASSCODE = /\b(?:no|without a) pass(?:code|word)|(?:没有|无|不需要?|不用)密码/i
 const MOST_OF_A_KIND = 3
 
 /** Six digits, or the groups of a meeting ID, that are no part of a longer number. */
@@ -57,20 +58,22 @@ export function findCorrections(
     ? others("number", text.match(MEETING_NUMBER), (value) => digitsOf(value) === digitsOf(quotedNumber))
     : []
   // In "the ID ends in 9067", the digits are no passcode.
-  const isAboutNumberAlone = NAMES_NUMBER.test(text) && !NAMES_PASSCODE.test(text)
-  const passcodes =
-    (quoted.joinPasscode || quotedNumber) && !isAboutNumberAlone
-      ? others("passcode", text.replace(MEETING_NUMBER, " ").match(PASSCODE), (value) =>
-          [quoted.joinPasscode, digitsOf(quotedNumber)].some((known) => known.includes(value)),
-        )
-      : []
+  const isAboutNumberAlone = numbers.length === 0 && NAMES_NUMBER.test(text) && !NAMES_PASSCODE.test(text)
+  const isKnownCode = (value: string): boolean =>
+    [quoted.joinPasscode, digitsOf(quotedNumber)].some((known) => known.includes(value)) ||
+    (isAboutNumberAlone && /^\d{4}$/.test(value))
+  const found = text.replace(MEETING_NUMBER, " ").match(PASSCODE)
+  const passcodes = quoted.joinPasscode || quotedNumber ? others("passcode", found, isKnownCode) : []
   if (numbers.length === 0) return passcodes.map((joinPasscode) => editJoinDetails(quoted, { joinPasscode }))
   const withCodes = (joinNumber: string, joinPasscode: string): JoinDetails[] => {
     const renumbered = editJoinDetails({ ...quoted, joinNumber: quotedNumber }, { joinNumber, joinPasscode })
     if (renumbered.joinUrl || !quoted.joinUrl) return [renumbered]
     // A link that does not show its ID may be right, with the ID mistyped beside it.
-    return [{ ...editJoinDetails(quoted, { joinPasscode }), joinNumber, joinDialIn: renumbered.joinDialIn }, renumbered]
+    return [renumbered, { ...editJoinDetails(quoted, { joinPasscode }), joinNumber, joinDialIn: renumbered.joinDialIn }]
   }
-  const withEach = passcodes.length > 0 ? passcodes : [quoted.joinPasscode]
+  const withEach =
+    passcodes.length > 0
+      ? passcodes
+      : [...new Set([NO_PASSCODE.test(text) ? "" : quoted.joinPasscode, quoted.joinPasscode])]
   return numbers.flatMap((joinNumber) => withEach.flatMap((joinPasscode) => withCodes(joinNumber, joinPasscode)))
 }

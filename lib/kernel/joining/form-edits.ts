@@ -2,7 +2,15 @@
 
 import { findCodes } from "./codes"
 import { findCorrections } from "./corrections"
-import { digitsOf, editJoinDetails, hasJoinDetails, type JoinDetails, type JoinField, pickJoinDetails } from "./details"
+import {
+  digitsOf,
+  editJoinDetails,
+  hasJoinDetails,
+  type JoinDetails,
+  type JoinField,
+  pickJoinDetails,
+  withoutLinkPasscode,
+} from "./details"
 import { type Invitation, readInvitation, withService } from "./invitation"
 import { classifyLink } from "./links"
 import { findService } from "./words"
@@ -59,15 +67,26 @@ export function readPasted(text: string, present: JoinDetails, country: string):
   const invitation = readInvitation(text, country)
   const { details, choices } = invitation
   if (details.joinUrl && invitation.corrections.length > 0) return withPresentCorrected(invitation, present)
+  // A later mail of the thread may quote the invitation as it was before a correction.
+  const isSameMeeting =
+    details.joinUrl !== "" && withoutLinkPasscode(details.joinUrl) === withoutLinkPasscode(present.joinUrl)
+  if (isSameMeeting && present.joinPasscode && !hasSameCodes(details, present))
+    return { ...invitation, details: present, corrections: [details] }
   const hasCodes = (some: JoinDetails): boolean => /\d/.test(some.joinNumber + some.joinPasscode)
   const bringsFirstCodes = !present.joinNumber && !present.joinPasscode && hasCodes(details)
   if (details.joinUrl || choices.length > 0 || !hasJoinDetails(present) || bringsFirstCodes) return invitation
   const corrections = correct(present, text.split(/\r\n?|\n/))
-  if (corrections.length === 0) return { ...invitation, details: pickJoinDetails(null), hasRemarkOnCodes: true }
+  if (corrections.length === 0)
+    return { ...invitation, details: pickJoinDetails(null), reply: text.split("\n"), hasRemarkOnCodes: true }
   // A text that names its service may be about another one, whose ID must not go into this link.
   const isOwnInvitation =
     digitsOf(details.joinNumber) !== digitsOf(present.joinNumber) && findService(details.joinNumber)
-  return { ...invitation, details: present, reply: [text], corrections: isOwnInvitation ? [details] : corrections }
+  return {
+    ...invitation,
+    details: present,
+    reply: text.split("\n"),
+    corrections: isOwnInvitation ? [details] : corrections,
+  }
 }
 
 /** The details for one of a text's links. Where it has the invitations of several meetings, those are the ones below that link. */

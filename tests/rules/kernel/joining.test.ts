@@ -378,13 +378,15 @@ test.each(
         joinNumber: expect.stringContaining(joinNumber),
       }
       const withLink = { ...edited, joinUrl: editJoinDetails(old, { joinPasscode }).joinUrl }
-      return edited.joinUrl ? [edited] : [withLink, edited]
+      return edited.joinUrl ? [edited] : [edited, withLink]
     })
     expect({ details, corrections }, reply).toEqual({ details: old, corrections: typed })
   }
 })
 
 test.each([
+  ["The ID was wrong: it is 845 1203 9976 and the code is 550912.", ["845 1203 9976 550912"]],
+  ["改用 845 1203 9976，没有密码", ["845 1203 9976 ", "845 1203 9976 602417"]],
   ["密码错了，应该是902211", ["841 0552 7396 902211"]],
   ["原密码602417作废，新密码8642", ["841 0552 7396 8642"]],
   ["The passcode is incorrect, it should be 918273", ["841 0552 7396 918273"]],
@@ -422,6 +424,14 @@ test("a second correction above the original invitation is offered with the firs
     expect(offered(details)).toEqual(["841 0552 7396 246810"])
 })
 
+test("a later mail that quotes the first invitation does not undo a corrected passcode unasked", () => {
+  const present = editJoinDetails(detailsOf("zoom-17-numbers"), { joinPasscode: "771204" })
+  expect(readPasted(quoting("Thanks, see you then.", "zoom-17-numbers", "> "), present, "")).toMatchObject({
+    details: present,
+    corrections: [detailsOf("zoom-17-numbers")],
+  })
+})
+
 test("a part of the meeting ID is not offered as a passcode", () => {
   for (const reply of ["Yes, the ID ends in 7396", "Typo in the ID, it ends 7369 not 7396."])
     expect(readPasted(reply, detailsOf("zoom-17-numbers"), "")).toMatchObject({
@@ -439,8 +449,8 @@ test("a corrected ID without a link keeps the name of its service", () => {
 test("a link that does not show its ID can be kept with a corrected one, and its service is named without it", () => {
   const present = detailsOf("tencent-two-links")
   expect(readPasted("会议号发错了，应为412-558-930", present, "").corrections).toMatchObject([
-    { joinUrl: present.joinUrl, joinNumber: "412-558-930" },
     { joinUrl: "", joinNumber: "412-558-930（腾讯会议）" },
+    { joinUrl: present.joinUrl, joinNumber: "412-558-930" },
   ])
 })
 

@@ -57,7 +57,7 @@ test("a pasted invitation fills the joining details, also from the remarks, and 
   await seeText(page, "The link now leads to this meeting ID too")
   expect(await link.inputValue()).toBe("https://us02web.zoom.us/j/77712345678")
   await paste(link, "https://video.example.org/b")
-  await seeText(page, "Removed with the former invitation: Meeting ID · Passcode · By phone")
+  await seeText(page, "Removed with the former details: Meeting ID · Passcode · By phone")
   await paste(link, "#腾讯会议：583-204-111\n会议密码：2468")
   await paste(link, "https://meeting.tencent.com/dm/Ab3XyZ9kLmNo")
   expect(await passcode.inputValue()).toBe("2468")
