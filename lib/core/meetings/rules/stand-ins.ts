@@ -4,7 +4,12 @@ import { mentions, type NamedRole, withName } from "./named-roles"
 
 /** Whether the scope named the first holder, and the words of the role as they were. */
 export const firstHolder = z
-  .object({ inScope: z.boolean(), moderator: z.boolean().optional(), texts: z.array(z.string()) })
+  .object({
+    inScope: z.boolean(),
+    moderator: z.boolean().optional(),
+    byOffice: z.boolean().optional(),
+    texts: z.array(z.string()),
+  })
   .default({ inScope: true, texts: [] })
 
 export function placeOfRole(key: string): { role: NamedRole; meetingId: string } {

@@ -43,6 +43,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
   const chairs = resolveScope(meeting.scopes, people, ["CHAIR"])
   const there = resolveScope(meeting.scopes, people, ["ATTEND", "CHAIR"])
   const named = namedFor(meeting, role)
+  const unnamed = meeting.scopes.filter(({ kind }) => kind !== "PERSON")
   const moderates = meeting.scopes.some(
     (item) => item.role === role && item.moderator && item.participationId === person.id,
   )
@@ -69,6 +70,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
       inScope: named.includes(person.id),
       texts: textsOfRole(meeting, role),
       ...(moderates && { moderator: true }),
+      ...(resolveScope(unnamed, people, [role]).has(person.id) && { byOffice: true }),
     },
   }
 }

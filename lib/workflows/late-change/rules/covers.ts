@@ -1,6 +1,7 @@
 import type { EventState, Named } from "@/lib/core/contracts/change"
 import type { KeptPassing } from "@/lib/core/contracts/kept-passings"
 import { timeOfOccasion } from "@/lib/core/contracts/roles"
+import { firstHolder } from "@/lib/core/meetings/rules/stand-ins"
 import { isHere } from "@/lib/core/presence/rules/is-here"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Worded } from "@/lib/kernel/worded"
@@ -22,6 +23,10 @@ export type Cover = {
 
 /** The handler of chairs and speakers. They are part of the plan, so their return has to be published. */
 export const STAGE_ROLES = "meetings.roles"
+
+/** Whoever chairs by their office, as a head does, does so again on their return. Nobody can keep that from them. */
+export const canBeLeft = ({ handler, memo }: Cover): boolean =>
+  handler !== STAGE_ROLES || !firstHolder.parse(memo).byOffice
 
 const meetingOf = ({ meetingId }: Cover, { meetings }: EventState): EventState["meetings"][number] | undefined =>
   meetings.find(({ id }) => id === meetingId)

@@ -3,6 +3,8 @@ import { recordReturn } from "@/lib/core/leave/store/periods"
 import type { returnInput } from "@/lib/core/presence/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
+import { loadCovers } from "../queries/covers"
+import { canBeLeft } from "../rules/covers"
 
 /** 销假 by the office. The roles of the covers `keptIds` stay with their stand-ins for good, and `editPlan` gives the others back. */
 export const returnToWork = (
@@ -10,4 +12,7 @@ export const returnToWork = (
   { keptIds, ...leave }: z.output<typeof returnInput>,
   now: Date,
 ): Promise<Outcome<unknown>> =>
-  recordReturn(actor, leave, now, (tx, holderId) => tx.cover.deleteMany({ where: { id: { in: keptIds }, holderId } }))
+  recordReturn(actor, leave, now, async (tx, holderId) => {
+    const kept = (await loadCovers(tx, { id: { in: keptIds }, holderId })).filter(canBeLeft)
+    await tx.cover.deleteMany({ where: { id: { in: kept.map(({ id }) => id) } } })
+  })

@@ -144,6 +144,24 @@ test("Today says that the owner of a task is away, where nobody has been named f
   })
 })
 
+test("a chair that a head has by their office cannot be left with the stand-in", async () => {
+  const byOffice = async ({ people }) => {
+    const { id: meetingId } = await db().meeting.findFirstOrThrow({ where: { title: "代表团审议" } })
+    await db().participation.update({ where: { id: people.李龚 }, data: { duty: "团长" } })
+    await db().meetingScope.create({ data: { meetingId, role: "CHAIR", kind: "DUTY", ref: "团长" } })
+  }
+  const { session, idOf, asked, confirm } = await lateDesk(byOffice)
+  const { eventId, organiser } = session
+  const leave = { what: "leave", who: idOf("李龚"), scope: "event", reason: "发烧", approvedBy: "李秋实" }
+  accepted(await confirm(asked(leave, { answers: { [STAND_IN]: idOf("张三") } })))
+  const { id } = await db().presence.findFirstOrThrow()
+  const keptIds = (await db().cover.findMany()).map((cover) => cover.id)
+  const chairs = () => db().meetingScope.count({ where: { role: "CHAIR", participationId: idOf("张三") } })
+  expect([await chairs(), accepted(await previewReturn(organiser, { eventId, id }, NOON)).roles]).toEqual([2, []])
+  accepted(await editPlan(returnToWork)(organiser, { eventId, id, keptIds }, NOON))
+  expect(await chairs()).toBe(1)
+})
+
 test("an undo gives all roles back", async () => {
   const { eventId, organiser, changeId, holders } = await illLeader()
   accepted(await undoAndReview(organiser, { eventId, changeId }, later(13)))

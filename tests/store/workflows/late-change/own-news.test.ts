@@ -62,10 +62,10 @@ test("leave for a whole day reads as that day", async () => {
 test("a page drops all that a change has said once it is taken back, and drops the return once there is leave again", async () => {
   const { leave, undo, news } = await newsDesk()
   const changeId = await leave("event")
-  expect((await news()).join()).toMatch(/主持/)
+  expect((await news()).join()).toMatch(/主持(?!词)/)
   await undo(changeId)
   expect(ofLeave(await news())).toEqual([BACK])
-  expect((await news()).join()).not.toMatch(/主持/)
+  expect((await news()).join()).not.toMatch(/主持(?!词)/)
   await leave("event")
   expect(ofLeave(await news())).toEqual(["您的请假已登记：全程"])
 })

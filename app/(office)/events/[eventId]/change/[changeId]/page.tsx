@@ -94,12 +94,18 @@ export default async function ChangeRecordPage({ params }: Props) {
           </>
         }
       />
-      <div className="grid gap-4">
+      <div className="grid grid-cols-1 gap-4">
         <Grounds record={record} />
         {undoneAt ? (
           <Callout tone="amber">
             {t("record.undone", { time: momentLabel(undoneAt, zone, locale), name: undoneByName ?? "" })}
           </Callout>
+        ) : null}
+        {publishedAt && version.lateChangeIds.length > 1 ? (
+          <Callout
+            title={t("result.others", { count: version.lateChangeIds.length - 1 })}
+            action={<LinkButton href={`/events/${eventId}/change/${version.id}`}>{t("result.showAll")}</LinkButton>}
+          />
         ) : null}
         <ChangeResult
           calls={publishedAt ? <Calls {...{ actor, eventId, ids }} since={at} /> : null}
@@ -112,7 +118,7 @@ export default async function ChangeRecordPage({ params }: Props) {
         ) : null}
         <details>
           <summary className="mb-2 min-h-7 cursor-pointer text-blue">{t("result.details")}</summary>
-          <div className="grid gap-4">
+          <div className="grid grid-cols-1 gap-4">
             {undoneAt ? (
               <>
                 <RecordAreas record={shown} zone={zone} />

@@ -13,7 +13,7 @@ import { Calls } from "./calls"
 
 type Props = { actor: Actor; event: EventHead; version: AppliedVersion }
 
-/** The same page for a version that has no late change, such as one with edited seats. */
+/** The same page for all that one version has changed. */
 export async function VersionResult({ actor, event: { id: eventId, zone }, version }: Props): Promise<ReactElement> {
   const [t, locale, ids, reseated] = await Promise.all([
     getTranslations("lateChange"),

@@ -58,8 +58,8 @@ export function ChangeResult({ calls, cards, covers, zone }: Props): ReactElemen
       {calls}
       {cards.length + covers.length > 0 ? (
         <div className="flex min-w-0 flex-col gap-4">
-          {cards.length > 0 ? <CardChanges changes={cards} zone={zone} /> : null}
           {covers.length > 0 ? <Covers covers={covers} /> : null}
+          {cards.length > 0 ? <CardChanges changes={cards} zone={zone} /> : null}
         </div>
       ) : null}
     </div>

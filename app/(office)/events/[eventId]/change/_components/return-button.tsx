@@ -66,14 +66,22 @@ export function ReturnButton({ eventId, id, name, next, size }: Props): ReactEle
               {preview.roles.map((role) => (
                 <CheckField
                   key={role.id}
-                  label={t("role", { role: textIn(role.name, locale), standIn: role.standIn })}
+                  label={t("role", {
+                    role: `${textIn(role.when, locale)} ${textIn(role.name, locale)}`.trim(),
+                    standIn: role.standIn,
+                  })}
                   checked={!keptIds.includes(role.id)}
                   onChange={() => toggle(role.id)}
                 />
               ))}
             </fieldset>
           ) : null}
-          <ConsequenceList parts={preview.consequences} />
+          {preview.consequences.length > 0 ? (
+            <details open={preview.roles.length === 0}>
+              <summary className="mb-1 min-h-7 cursor-pointer text-blue">{t("follows")}</summary>
+              <ConsequenceList parts={preview.consequences} />
+            </details>
+          ) : null}
         </Dialog>
       ) : null}
     </>
