@@ -61,6 +61,12 @@ export function collectConsequences(tx: Tx): Consequences["parts"] {
   return parts
 }
 
+/** A preview has listed all consequences of this transaction, also those that have come up already. Nobody is asked again. */
+export function askNothing(tx: Tx): void {
+  toAsk.delete(tx)
+  if (!collected.has(tx)) collectConsequences(tx)
+}
+
 /** Parts with the same heading stand together, and a line is said once. */
 export const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
   [...groupedBy(parts, ({ title }) => JSON.stringify(title)).values()].map((alike) => ({
@@ -83,7 +89,8 @@ export function askFirst(tx: Tx, parts: Consequences["parts"], kind: "follows" |
   const ask = async (): Promise<Outcome<null>> => {
     const all = merged(toAsk.get(tx) ?? [])
     const digest = digestOf(all)
-    if (edit.agreed !== digest) throw new HeldUp({ consequences: { digest, kind: kinds.get(tx) ?? kind, parts: all } })
+    if (all.length > 0 && edit.agreed !== digest)
+      throw new HeldUp({ consequences: { digest, kind: kinds.get(tx) ?? kind, parts: all } })
     return accept(null)
   }
   // It goes to the end of the line, because what else runs before the commit may have consequences too.

@@ -30,8 +30,7 @@ export function ReturnButton({ eventId, id, name, next, size }: Props): ReactEle
   const [preview, setPreview] = useState<ReturnPreview | null>(null)
   const [keptIds, setKeptIds] = useState<string[]>([])
   const open = useAction(previewReturnAction, { previews: true, onDone: setPreview })
-  // The dialog has listed what follows, so the save does not ask again.
-  const save = useAction(() => recordReturnAction({ eventId, id, keptIds }), {
+  const save = useAction(recordReturnAction, {
     done: t("done", { name }),
     onDone: () => (next ? router.push(next) : setPreview(null)),
   })
@@ -54,7 +53,7 @@ export function ReturnButton({ eventId, id, name, next, size }: Props): ReactEle
           title={t("dialog", { name })}
           lead={t("lead")}
           footer={
-            <Button tone="primary" busy={save.busy} onClick={() => save.run(undefined)}>
+            <Button tone="primary" busy={save.busy} onClick={() => save.run({ eventId, id, keptIds })}>
               {t("button")}
             </Button>
           }
