@@ -3,6 +3,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { bilingual } from "@/lib/platform/operator-language"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"
+import { hasSecret, sessionSecret } from "./secret"
 
 export const OPERATOR: SystemActor = { kind: "system", name: "command line" }
 
@@ -75,6 +76,7 @@ export async function run(what: keyof typeof DEEDS, argv: string[]): Promise<num
 }
 
 export async function runOnAccount(data: string, typed: string, deed: Deed): Promise<number> {
+  if (hasSecret(data)) process.env.NEXTAUTH_SECRET = sessionSecret(data)
   const database = await visitDatabase(data)
   try {
     return await onDatabase(database.url, () => doTo(deed, typed))

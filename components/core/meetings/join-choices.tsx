@@ -1,5 +1,6 @@
 import { useTranslations } from "next-intl"
 import { type ReactElement, useId } from "react"
+import { classNames } from "@/components/ui/class-names"
 import { linesAboutCodes } from "@/lib/kernel/joining/corrections"
 import { canJoinOnline, digitsOf, type JoinDetails } from "@/lib/kernel/joining/details"
 import { hasSameCodes, readChosenInvitation } from "@/lib/kernel/joining/form-edits"
@@ -54,7 +55,7 @@ export function JoinChoices({
         className="h-4 w-4 shrink-0 accent-seal"
         onChange={() => onChoose(read())}
       />
-      <span className="line-clamp-2 [overflow-wrap:anywhere]">{label}</span>
+      <span className={classNames("[overflow-wrap:anywhere]", choices.length > 0 && "line-clamp-2")}>{label}</span>
     </label>
   )
   const codes = (version: JoinDetails, source: "reply" | "invitation" | "form"): ReactElement =>

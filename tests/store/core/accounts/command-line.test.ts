@@ -1,4 +1,7 @@
-import { beforeEach, expect, test, vi } from "vitest"
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import path from "node:path"
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { main } from "@/lib/cli/main"
 import { db } from "@/lib/platform/db"
 import { freshDatabase } from "@/tests/support/database"
@@ -32,6 +35,18 @@ test("whoever runs the server unlocks an account, gives it a password and ends i
   expect(await auditActions()).toEqual(
     expect.arrayContaining(["account.unlock", "account.reset_password", "account.end_sessions"]),
   )
+})
+
+test("a new password needs no secret in the environment, as the data folder has it", async () => {
+  await makeUser("wang", "ADMINISTRATOR")
+  const data = mkdtempSync(path.join(tmpdir(), "huiwu-account-"))
+  onTestFinished(() => {
+    vi.unstubAllEnvs()
+    rmSync(data, { recursive: true })
+  })
+  writeFileSync(path.join(data, "secret"), process.env.NEXTAUTH_SECRET)
+  vi.stubEnv("NEXTAUTH_SECRET", "")
+  expect(await main(["reset-password", "wang", "--data", data])).toBe(0)
 })
 
 test("an account that does not exist is named, a missing name too", async () => {
