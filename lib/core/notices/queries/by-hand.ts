@@ -56,6 +56,10 @@ const IS_DESK_ABSENCE = Prisma.sql`(said.answer <> 'ATTEND' AND e.kind <> 'meeti
   AND EXISTS (SELECT FROM "LateChange" WHERE "eventId" = e.id AND record->>'presenceId' = said.id
     AND record->>'bar' IS NULL AND NOT record @> '{"wasRequest": true}'))`
 
+/** SQL condition: `said` is the yes with which an absence has ended. It does not show that its person has heard what they missed. */
+const IS_RETURN = Prisma.sql`(said.answer = 'ATTEND' AND EXISTS (SELECT FROM "Presence" absence
+  WHERE absence."participationId" = place.id AND absence.decision = 'APPROVED' AND absence."endedAt" = said."saidAt"))`
+
 /** SQL condition: message `m` is about the plan, and what its reader has seen or answered may lack the joining details. */
 export const LACKS_JOINING = Prisma.sql`(m.kind = 'notice' AND ${hasOnlySlip(Prisma.sql`m."createdAt"`)})`
 
@@ -70,7 +74,7 @@ const KNOWN = Prisma.sql`
         OR later.id IS DISTINCT FROM n.id AND r."mailedAt" >= m."createdAt")
   UNION ALL SELECT 'receipt', said."saidAt", 1 FROM "Presence" said, "NoticeRecipient" r
     WHERE r."noticeId" = n.id AND r."participationId" = place.id AND ${saidAbout}
-      AND said."saidAt" > greatest(m."createdAt", (m.words->>'unheardAt')::timestamptz) AND NOT ${IS_DESK_ABSENCE}
+      AND said."saidAt" > greatest(m."createdAt", (m.words->>'unheardAt')::timestamptz) AND NOT ${IS_DESK_ABSENCE} AND NOT ${IS_RETURN}
       AND NOT (n.kind = 'PUBLISHED' AND said.answer = 'ATTEND' AND ${LACKS_JOINING})
   ORDER BY 3, 2 LIMIT 1`
 
