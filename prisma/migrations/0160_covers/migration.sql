@@ -33,6 +33,8 @@ ALTER TABLE "Cover" ADD CONSTRAINT "Cover_holderId_fkey" FOREIGN KEY ("holderId"
 -- AddForeignKey
 ALTER TABLE "Cover" ADD CONSTRAINT "Cover_standInId_fkey" FOREIGN KEY ("standInId") REFERENCES "Participation"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 
+SELECT note_rows_of('Cover');
+
 -- The roles that standing absences have passed on were kept in their late changes, or in steps where no review followed.
 CREATE TEMPORARY TABLE passed ON COMMIT DROP AS
 WITH kept AS (

@@ -2,6 +2,7 @@ import { expect, test } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { withdrawLeave } from "@/lib/core/leave/store/request"
 import { db } from "@/lib/platform/db"
+import { asEdit } from "@/lib/platform/editing"
 import { changesSince } from "@/lib/session/itineraries/queries/changes-since"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
@@ -61,8 +62,11 @@ async function illLeader() {
     fallIll,
     leaveOf,
     changeId: await fallIll(holderId, { [STAND_IN]: idOf("张三") }),
-    comeBack: async (now, keptIds = [], who = holderId) =>
-      accepted(await editPlan(returnToWork)(organiser, { eventId, id: (await leaveOf(who)).id, keptIds }, now)),
+    async comeBack(now, keptIds = [], who = holderId) {
+      const input = { eventId, id: (await leaveOf(who)).id, keptIds }
+      // As from a form, which would be held up by a question.
+      accepted(await asEdit({ revision: null, own: [] }, () => editPlan(returnToWork)(organiser, input, now)))
+    },
     /** Who has the two chairs, the three tasks and the shift. */
     async holders() {
       const chairs = await db().meetingScope.findMany({
