@@ -1,4 +1,4 @@
-import { account, inEvent, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
+import { account, inEvent, of, once, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 import { lateChangeWithout } from "./rules/erased"
 
@@ -15,7 +15,14 @@ export const lateChangeTables = {
     { internal: "at byId undoneAt" },
   ),
   Cover: localTable(
-    { ...inEvent, holderId: of("Participation"), standInId: perhaps("Participation"), name: prose(), memo: prose() },
-    { internal: "handler key meetingId at changeId" },
+    {
+      ...inEvent,
+      holderId: of("Participation"),
+      standInId: perhaps("Participation"),
+      meetingId: once("Meeting"),
+      name: prose(),
+      memo: prose(),
+    },
+    { internal: "handler key at changeId" },
   ),
 }
