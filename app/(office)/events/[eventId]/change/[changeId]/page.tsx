@@ -116,7 +116,7 @@ export default async function ChangeRecordPage({ params }: Props) {
         {lines.length > 0 ? (
           <ChangeProgress eventId={eventId} changeId={changeId} lines={lines} small={isSmallMeeting(found.event)} />
         ) : null}
-        <details>
+        <details open={Boolean(undoneAt) || !publishedAt}>
           <summary className="mb-2 min-h-7 cursor-pointer text-blue">{t("result.details")}</summary>
           <div className="grid grid-cols-1 gap-4">
             {undoneAt ? (
