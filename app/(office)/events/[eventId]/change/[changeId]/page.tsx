@@ -109,7 +109,7 @@ export default async function ChangeRecordPage({ params }: Props) {
         ) : null}
         <ChangeResult
           calls={publishedAt ? <Calls {...{ actor, eventId, ids }} since={at} /> : null}
-          cards={groupCardChanges(shown.seats)}
+          cards={publishedAt ? groupCardChanges(shown.seats) : []}
           covers={await loadCoversOfChange(eventId, changeId)}
           zone={zone}
         />
