@@ -9,6 +9,7 @@ export const lateChange = {
     { kinds: [...AWAY, "removed", ...GONE], tables: "Cover", followedBy: "lib/workflows/late-change/store/covers.ts" },
     {
       kinds: ["added", ...DETAILS, ...OF_MEETING, ...DAYS, ...LOSSES],
+      tables: "Cover",
       notConcerned: "A cover has the ids of its people and its meeting, and ends only when its holder is back.",
     },
   ],
