@@ -23,7 +23,7 @@ const paste = (field, text, html = "") =>
 test("a pasted invitation fills the joining details, also from the remarks, and the notice has them", async () => {
   const page = await signedIn("organiser", "/meetings/new?day=2027-03-16&from=09:00&to=10:00", IN_LONDON)
   const link = page.getByLabel("Link to join online")
-  const passcode = page.getByLabel("Passcode")
+  const passcode = page.getByRole("textbox", { name: "Passcode" })
   await page.getByLabel("Title").fill("Grants call")
   await page.getByLabel("Paste names").fill("Tom Reyes")
 
